@@ -20,8 +20,11 @@
     <module>histories</module>
     <module>workloads</module>
     <module>target-broker</module>
+    <module>harness/node</module>
+    <module>harness/proxy</module>
     <module>harness/simulator</module>
-    <module>harness</module>
+    <module>harness/core</module>
+    <module>harness/cli</module>
     <module>harness/junit</module>
     <module>harness/testkit</module>
     <module>harness/bom</module>
@@ -44,14 +47,10 @@
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone.checks>-Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone.checks>
-    <!-- Error Prone takes most of the compile time, so it checks the tests only in .ci/run. -->
-    <errorprone.excluded>.*/src/test/.*</errorprone.excluded>
     <palantir.version>2.103.0</palantir.version>
-    <!-- -Dspotless.goal=apply formats the sources instead of checking them. -->
-    <spotless.goal>check</spotless.goal>
     <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
     <groups>none() | verify</groups>
-    <classes.directory>classes</classes.directory>
+    <output.directory>${project.build.directory}</output.directory>
     <!-- Failsafe no longer honours -DskipTests by itself. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -112,6 +111,37 @@
         <groupId>io.sunder</groupId>
         <artifactId>sunder-simulator</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-proxy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Keep these two at the versions that Testcontainers uses. -->
+      <dependency>
+        <groupId>com.github.docker-java</groupId>
+        <artifactId>docker-java-api</artifactId>
+        <version>3.7.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -192,6 +222,11 @@
       </dependency>
       <dependency>
         <groupId>org.jacoco</groupId>
+        <artifactId>org.jacoco.core</artifactId>
+        <version>${jacoco.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jacoco</groupId>
         <artifactId>org.jacoco.report</artifactId>
         <version>${jacoco.version}</version>
       </dependency>
@@ -246,11 +281,6 @@
         <version>3.2</version>
       </dependency>
       <dependency>
-        <groupId>org.hdrhistogram</groupId>
-        <artifactId>HdrHistogram</artifactId>
-        <version>2.2.2</version>
-      </dependency>
-      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
@@ -289,24 +319,40 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit6</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>
+    <!-- Maven downloads test dependencies even if it skips the tests, as the launcher's build does. A profile prevents that. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit6</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Spark is a large download that the command line does not need. -->
     <profile>
       <id>spark</id>
@@ -314,14 +360,13 @@
         <module>histories/spark</module>
       </modules>
     </profile>
-    <!-- Compiler warnings, Error Prone and the format check. Active in every build except the launcher's. -->
+    <!-- Compiler warnings, Error Prone, the format, and the declared dependencies. .ci/run activates it. -->
     <profile>
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!skipLint</name>
-        </property>
-      </activation>
+      <properties>
+        <!-- Classes that were compiled without lint must not count as up to date. ArchUnit recognizes tests by "target/test-classes". -->
+        <output.directory>${project.build.directory}/lint/target</output.directory>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -334,7 +379,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:${errorprone.excluded} ${errorprone.checks}</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.checks}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -351,18 +396,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Classes compiled without lint have their own directory, so that a later build does not consider them up to date. -->
-    <profile>
-      <id>no-lint</id>
-      <activation>
-        <property>
-          <name>skipLint</name>
-        </property>
-      </activation>
-      <properties>
-        <classes.directory>unlinted-classes</classes.directory>
-      </properties>
     </profile>
     <!-- Source jars, Javadoc jars and the bill of materials, for .ci/release. -->
     <profile>
@@ -426,7 +459,8 @@
   </profiles>
 
   <build>
-    <outputDirectory>${project.build.directory}/${classes.directory}</outputDirectory>
+    <outputDirectory>${output.directory}/classes</outputDirectory>
+    <testOutputDirectory>${output.directory}/test-classes</testOutputDirectory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -453,6 +487,9 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <systemPropertyVariables>
+              <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
+            </systemPropertyVariables>
             <environmentVariables>
               <SUNDER_WORKER_OPTIONS>-XX:+BytecodeVerificationRemote</SUNDER_WORKER_OPTIONS>
             </environmentVariables>
@@ -463,6 +500,9 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <systemPropertyVariables>
+              <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
+            </systemPropertyVariables>
             <environmentVariables>
               <!-- Bytecode verification finds the bugs of the simulator's rewriter. -->
               <SUNDER_WORKER_OPTIONS>-XX:+BytecodeVerificationRemote</SUNDER_WORKER_OPTIONS>
@@ -534,7 +574,7 @@
             <execution>
               <phase>validate</phase>
               <goals>
-                <goal>${spotless.goal}</goal>
+                <goal>check</goal>
               </goals>
             </execution>
           </executions>
@@ -545,6 +585,27 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- ModuleClassPath reads this list, to start a module in another JVM. -->
+          <execution>
+            <id>record-class-path</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <prefix>lib</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+              <outputFile>${project.build.outputDirectory}/META-INF/sunder/${project.artifactId}.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -28,11 +28,6 @@
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -50,7 +45,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>fixtures-for-the-testkit</id>
+            <id>test-fixtures</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -83,26 +83,39 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
-    <!-- Tests check the histories of simulated runs -->
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-histories</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Tests verify the broker's log files with Kafka's own dump tool and readers -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-tools</artifactId>
-      <version>${kafka.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>connect-runtime</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Tests check the histories of simulated runs -->
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-histories</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Tests verify the broker's log files with Kafka's own dump tool and readers -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-tools</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.apache.kafka</groupId>
+              <artifactId>connect-runtime</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 
   <build>
     <plugins>

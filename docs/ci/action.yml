@@ -57,13 +57,13 @@ runs:
       uses: actions/cache/restore@v5
       with:
         path: |
-          ${{ steps.source.outputs.home }}/harness/target/sunder
+          ${{ steps.source.outputs.home }}/harness/cli/target/sunder
           ${{ steps.source.outputs.home }}/target-broker/target/broker
         key: sunder-build/${{ steps.source.outputs.commit }}
     # The checkout is newer than the cached build of the same commit.
     - if: steps.build.outputs.cache-hit == 'true'
       shell: bash
-      run: touch "$GITHUB_ACTION_PATH/../../harness/target/sunder/built"
+      run: touch "$GITHUB_ACTION_PATH/../../harness/cli/target/sunder/built"
     - id: sunder
       name: Run Sunder
       shell: bash
@@ -96,7 +96,7 @@ runs:
       uses: actions/cache/save@v5
       with:
         path: |
-          ${{ steps.source.outputs.home }}/harness/target/sunder
+          ${{ steps.source.outputs.home }}/harness/cli/target/sunder
           ${{ steps.source.outputs.home }}/target-broker/target/broker
         key: ${{ steps.build.outputs.cache-primary-key }}
     - if: always()

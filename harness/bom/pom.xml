@@ -41,7 +41,22 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
-        <artifactId>sunder-harness</artifactId>
+        <artifactId>sunder-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-proxy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

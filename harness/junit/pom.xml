@@ -12,22 +12,18 @@
   <artifactId>sunder-junit</artifactId>
   <name>Sunder :: JUnit</name>
   <description>Clusters under faults in JUnit tests, beside any Kafka client, Netty, Jackson and logging</description>
+
+  <properties>
+    <!-- Shading is slow, so the first test tier omits it. A jar that is installed or deployed is always shaded. -->
+    <shade.phase>install</shade.phase>
+  </properties>
+
   <dependencies>
+    <!-- Simulations use the jars in sunder.home, and only hunts measure coverage. -->
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-harness</artifactId>
-      <version>${project.version}</version>
-      <!-- Only the command line needs these. -->
+      <artifactId>sunder-core</artifactId>
       <exclusions>
-        <exclusion>
-          <groupId>info.picocli</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.jline</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <!-- Simulations use the jars in sunder.home. -->
         <exclusion>
           <groupId>org.ow2.asm</groupId>
           <artifactId>*</artifactId>
@@ -36,12 +32,28 @@
           <groupId>org.jacoco</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- It comes with Testcontainers, which is optional here. -->
+        <exclusion>
+          <groupId>com.github.docker-java</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-histories</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
     </dependency>
     <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need this one. -->
     <dependency>
@@ -72,17 +84,23 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <!-- The other tiers select their tests with -Dgroups, and run them on the jar that users get. -->
+    <profile>
+      <id>test-shaded-jar</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <shade.phase>package</shade.phase>
+      </properties>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -98,6 +116,7 @@
         <version>3.6.2</version>
         <executions>
           <execution>
+            <phase>${shade.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -225,40 +244,11 @@
                   <shadedPattern>io.sunder.shaded.us.bpsm.</shadedPattern>
                 </relocation>
                 <relocation>
-                  <pattern>org.HdrHistogram.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.HdrHistogram.</shadedPattern>
-                </relocation>
-                <relocation>
                   <pattern>com.samskivert.</pattern>
                   <shadedPattern>io.sunder.shaded.com.samskivert.</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
-                <!-- A test needs neither the command line nor the search. -->
-                <filter>
-                  <artifact>io.sunder:sunder-harness</artifact>
-                  <excludes>
-                    <exclude>io/sunder/harness/cli/**</exclude>
-                    <exclude>io/sunder/harness/up/**</exclude>
-                    <exclude>io/sunder/harness/hunt/**</exclude>
-                    <exclude>io/sunder/harness/campaign/**</exclude>
-                    <exclude>io/sunder/harness/shrink/**</exclude>
-                    <exclude>io/sunder/harness/crash/**</exclude>
-                    <exclude>io/sunder/harness/summary/**</exclude>
-                    <exclude>io/sunder/harness/trial/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- Simulations use the jars in sunder.home. Scenarios and their settings only name these types. -->
-                <filter>
-                  <artifact>io.sunder:sunder-simulator</artifact>
-                  <includes>
-                    <include>io/sunder/simulator/disk/DiskFault*</include>
-                    <include>io/sunder/simulator/disk/FileDamage*</include>
-                    <include>io/sunder/simulator/kernel/Preemption.class</include>
-                    <include>io/sunder/simulator/kernel/Preemption$*</include>
-                    <include>io/sunder/simulator/shim/ProcessLog*</include>
-                  </includes>
-                </filter>
                 <filter>
                   <artifact>org.apache.kafka:kafka-metadata</artifact>
                   <includes>
@@ -298,6 +288,23 @@
                 </transformer>
               </transformers>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The default execution would precede the shading. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-shaded-jar</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

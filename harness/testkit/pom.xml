@@ -14,27 +14,44 @@
   <description>History generator, mutators, self-tests and benchmarks that test Sunder itself</description>
 
   <properties>
-    <!-- The release archive contains this jar, but it is not a library. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
+    <!-- The launcher adds only this module's jar to the command line's class path, which must have all of these. -->
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-harness</artifactId>
-      <version>${project.version}</version>
+      <artifactId>sunder-cli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-histories</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
     </dependency>
   </dependencies>
 
   <profiles>
-    <!-- There are no test jars when tests are not compiled. -->
     <profile>
-      <id>test-fixtures</id>
+      <id>tests</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>
@@ -50,7 +67,14 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-harness</artifactId>
+          <artifactId>sunder-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -63,27 +87,9 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.basedir}/../target/sunder/testkit</outputDirectory>
+          <outputDirectory>${project.build.directory}/testkit/lib</outputDirectory>
         </configuration>
       </plugin>
     </plugins>

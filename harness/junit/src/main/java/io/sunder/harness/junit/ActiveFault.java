@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.nemesis.FaultScheduler;
-import io.sunder.harness.nemesis.InjectedFault;
+import io.sunder.harness.fault.nemesis.FaultScheduler;
+import io.sunder.harness.fault.nemesis.InjectedFault;
 import java.util.List;
 
 /** A fault that the test injected. Closing it heals it. */

@@ -1,8 +1,8 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.SimulationEntry;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runner.SimulationEntry;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 final class InstalledSunder {
     /** The directory of the jars in a source checkout, and in an unpacked release. */
-    private static final List<String> LIBRARIES = List.of("harness/target/sunder/lib", "lib");
+    private static final List<String> LIBRARIES = List.of("harness/cli/target/sunder/lib", "lib");
 
     /** Never closed, because it keeps the warm workers for the next test. */
     private static @Nullable InstalledSunder shared;
@@ -54,7 +54,7 @@ final class InstalledSunder {
     static URL[] jars(Path home) {
         for (String directory : LIBRARIES) {
             File[] jars = home.resolve(directory).toFile().listFiles((parent, name) -> name.endsWith(".jar"));
-            if (jars != null && Stream.of(jars).anyMatch(jar -> jar.getName().startsWith("sunder-harness-"))) {
+            if (jars != null && Stream.of(jars).anyMatch(jar -> jar.getName().startsWith("sunder-core-"))) {
                 return Stream.of(jars).sorted().map(jar -> url(jar.toPath())).toArray(URL[]::new);
             }
         }

@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.nemesis.InjectedFault;
-import io.sunder.harness.nemesis.ScheduleReader;
+import io.sunder.harness.fault.nemesis.InjectedFault;
+import io.sunder.harness.fault.nemesis.ScheduleReader;
 import io.sunder.harness.run.phase.RunListener.LiveRun;
 import java.time.Duration;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.RunResult;
+import io.sunder.harness.ScenarioRunner;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
-import io.sunder.harness.console.Console;
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.RunListener;
 import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runner.RunResult;
-import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;

@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
@@ -9,7 +10,6 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.harness.sut.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -51,7 +51,7 @@ class PackagedClassesIT {
                 .importPackages("io.sunder.harness", "io.sunder.histories", "io.sunder.workloads");
         assertThat(classes.stream()
                         .filter(type -> present.contains(type.getName())
-                                && !type.getPackageName().equals("io.sunder.harness.simulation"))
+                                && !type.getPackageName().equals("io.sunder.harness.runtime.simulation"))
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                         .map(dependency -> dependency
                                 .getTargetClass()

@@ -1,13 +1,13 @@
 package io.sunder.testkit.bench;
 
-import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
-import io.sunder.harness.runner.OngoingRuns;
-import io.sunder.harness.simulation.SimulationWorker;
-import io.sunder.harness.trial.DefectCatalogue;
-import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.runtime.simulation.SimulationWorker;
+import io.sunder.harness.search.campaign.Seeds;
+import io.sunder.harness.search.trial.DefectCatalogue;
+import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.search.trial.UsageException;
 import io.sunder.testkit.bench.HuntTrial.Outcome;
 import io.sunder.testkit.mutant.Mutant;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import io.sunder.harness.cli.Main;
 import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
-import io.sunder.harness.trial.UsageException;
+import io.sunder.harness.search.trial.UsageException;
 import io.sunder.testkit.bench.CheckBench;
 import io.sunder.testkit.bench.HuntBench;
 import io.sunder.testkit.bench.SimulationBench;

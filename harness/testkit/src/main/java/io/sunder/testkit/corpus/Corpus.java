@@ -1,16 +1,16 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.directory.RunDirectory;
-import io.sunder.harness.directory.RunException;
-import io.sunder.harness.files.DirectoryTree;
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.RunResult;
+import io.sunder.harness.io.files.DirectoryTree;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runner.OngoingRuns;
-import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.trial.Trial;
-import io.sunder.harness.trial.TrialListener;
-import io.sunder.harness.trial.TrialResult;
-import io.sunder.harness.trial.TrialRunner;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialListener;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

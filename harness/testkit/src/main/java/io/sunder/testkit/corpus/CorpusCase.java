@@ -1,18 +1,18 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.docker.ImageSettings;
 import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RunSettings.Containers;
 import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.container.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.trial.DefectCatalogue;
-import io.sunder.harness.trial.Trial;
-import io.sunder.harness.trial.TrialKey;
+import io.sunder.harness.search.trial.DefectCatalogue;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.workloads.workload.Workload;
 import java.nio.file.Path;

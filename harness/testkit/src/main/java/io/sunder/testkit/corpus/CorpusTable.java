@@ -1,8 +1,8 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.yaml.ScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

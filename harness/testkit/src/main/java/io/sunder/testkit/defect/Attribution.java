@@ -1,17 +1,17 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.baseline.Baseline;
-import io.sunder.harness.directory.RunDirectory;
-import io.sunder.harness.docker.ImageSettings;
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.RunResult;
+import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runner.OngoingRuns;
-import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runtime.container.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.sut.BuiltInBroker;
-import io.sunder.harness.trial.Trial;
-import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.mutant.Mutant;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.util.List;
 import java.util.Locale;

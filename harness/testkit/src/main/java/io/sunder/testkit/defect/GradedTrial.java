@@ -1,8 +1,8 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.trial.Symptom;
-import io.sunder.harness.trial.TrialResult;
-import io.sunder.harness.trial.TrialResult.Status;
+import io.sunder.harness.search.trial.Symptom;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Status;
 import java.util.stream.Collectors;
 
 /**

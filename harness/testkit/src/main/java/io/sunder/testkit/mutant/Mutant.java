@@ -1,9 +1,9 @@
 package io.sunder.testkit.mutant;
 
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.directory.RunDirectory;
-import io.sunder.harness.yaml.YamlValue;
-import io.sunder.harness.yaml.YamlValue.Entries;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.io.IOException;
 import java.io.InputStream;

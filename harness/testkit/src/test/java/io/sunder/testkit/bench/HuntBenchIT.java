@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
-import io.sunder.harness.trial.JsonFile;
+import io.sunder.harness.search.trial.JsonFile;
 import io.sunder.testkit.bench.HuntTrial.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.sunder.testkit.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sunder.harness.runtime.simulation.SimulationRecord;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.simulation.SimulationRecord;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.testkit.comparison.ComparedEpisodes.Compared;
 import io.sunder.testkit.comparison.LossyEpisode.Theme;

@@ -1,6 +1,6 @@
 package io.sunder.testkit.comparison;
 
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.Finding;

@@ -3,7 +3,7 @@ package io.sunder.testkit.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cli.Main;
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;

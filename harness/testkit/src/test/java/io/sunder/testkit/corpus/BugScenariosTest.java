@@ -2,8 +2,8 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.diagnosis.bug.Recognizers;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.signature.bug.Recognizers;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.sunder.testkit.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sunder.harness.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.diagnosis.bug.KnownBug;
+import io.sunder.harness.diagnosis.bug.Recognizers;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.signature.bug.KnownBug;
-import io.sunder.harness.signature.bug.Recognizers;
-import io.sunder.harness.trial.DefectCatalogue;
-import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.search.trial.DefectCatalogue;
+import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;

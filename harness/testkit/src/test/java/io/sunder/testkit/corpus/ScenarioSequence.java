@@ -2,8 +2,8 @@ package io.sunder.testkit.corpus;
 
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.admin.ElectFault;
-import io.sunder.harness.nemesis.Anchor;
-import io.sunder.harness.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;

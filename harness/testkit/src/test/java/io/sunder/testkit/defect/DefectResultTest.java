@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
 import io.sunder.testkit.defect.GradedTrial.Grade;
 import java.util.List;
 import org.junit.jupiter.api.Test;

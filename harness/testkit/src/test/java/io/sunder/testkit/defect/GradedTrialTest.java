@@ -2,12 +2,12 @@ package io.sunder.testkit.defect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.directory.RunDirectory;
-import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.RunResult;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
-import io.sunder.harness.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.trial.TrialKey;
-import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.search.trial.TrialKey;
+import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;

@@ -3,11 +3,11 @@ package io.sunder.testkit.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.trial.DefectCatalogue;
-import io.sunder.harness.trial.TrialResult;
+import io.sunder.harness.search.trial.DefectCatalogue;
+import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import java.nio.file.Path;

@@ -1,0 +1,200 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.Console.Colour;
+import io.sunder.harness.io.console.Console.ScreenLine;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.search.campaign.Merge;
+import io.sunder.harness.search.summary.CampaignHtml;
+import io.sunder.harness.search.summary.CampaignOutcome;
+import io.sunder.harness.search.summary.CampaignReport;
+import io.sunder.harness.search.summary.GitHubNotes;
+import io.sunder.harness.search.trial.TimeBudget;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialKey;
+import io.sunder.harness.search.trial.TrialListener;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Category;
+import io.sunder.histories.verdict.GuaranteeText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/** Prints the progress and the summary of a campaign. */
+final class CampaignOutput implements TrialListener {
+    private static final int MAX_LISTED_CASES = 3;
+
+    private final Console console;
+    private final TimeBudget budget;
+    private final IntConsumer exitCodeSoFar;
+    private final List<TrialResult> results = new ArrayList<>();
+    private final Map<TrialKey, Duration> startTimes = new LinkedHashMap<>();
+    private int done;
+    private int planned;
+
+    /** Creates a listener that reports the exit code after each result, for the case of an interrupt. */
+    CampaignOutput(Console console, TimeBudget budget, IntConsumer exitCodeSoFar) {
+        this.console = console;
+        this.budget = budget;
+        this.exitCodeSoFar = exitCodeSoFar;
+    }
+
+    @Override
+    public void planned(List<TrialResult> earlier, int remaining) {
+        results.addAll(earlier);
+        planned = remaining;
+        console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "case")
+                + (earlier.isEmpty() ? "" : ", " + earlier.size() + " of them already done"));
+    }
+
+    @Override
+    public void started(Trial trial) {
+        startTimes.put(trial.key(), budget.elapsed());
+    }
+
+    @Override
+    public void completed(Trial trial, TrialResult result) {
+        startTimes.remove(trial.key());
+        results.add(result);
+        done++;
+        exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
+        String message = result.headline().lines().findFirst().orElse("");
+        boolean damaged = result.guarantees().hasAllowedDamage();
+        console.print((damaged && result.category() == Category.AS_EXPECTED ? Colour.YELLOW : colour(result.category()))
+                .of(String.format(
+                        Locale.ROOT,
+                        "%4d/%d  %-40s %-13s %6.1f s%s%s",
+                        done,
+                        planned,
+                        result.key(),
+                        result.status().json(),
+                        result.seconds(),
+                        done == planned ? "" : "  (" + timeLeft() + ")",
+                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings() && !damaged
+                                ? ""
+                                : "  " + message)));
+        result.directory()
+                .flatMap(run ->
+                        SimulationSummary.of(run.path(), !result.violations().isEmpty()))
+                .ifPresent(summary ->
+                        SimulationSummary.labelled("replayed", summary.replay()).forEach(console::print));
+    }
+
+    @Override
+    public void tick() {
+        List<ScreenLine> lines = new ArrayList<>();
+        lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " cases, "
+                + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
+        results.stream()
+                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .forEach((category, count) ->
+                        lines.add(colour(category).of("so far     " + count + " " + category.describe())));
+        startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
+                "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
+        console.progressIfSlow("running "
+                + startTimes.keySet().stream().map(TrialKey::toString).collect(Collectors.joining(", ")));
+        console.screen(lines);
+    }
+
+    private static Colour colour(Category category) {
+        return switch (category) {
+            case AS_EXPECTED -> Colour.GREEN;
+            case FAILED -> Colour.RED;
+            case UNKNOWN, HARNESS_ERROR -> Colour.YELLOW;
+        };
+    }
+
+    private String timeLeft() {
+        Duration needed = budget.elapsed().multipliedBy(planned - done).dividedBy(done);
+        long minutes = Math.min(needed.toMinutes(), budget.remaining().toMinutes());
+        return "about " + Math.max(1, minutes) + " min left";
+    }
+
+    /** Prints the summary of the campaign, hunt or merge in a directory, also for GitHub Actions. */
+    static void print(Path directory, CampaignReport report, Console console) {
+        console.endPhase();
+        console.print("");
+        console.print(report.table());
+        report.tested().forEach(line -> console.print("tested     " + line));
+        report.findings().lines().forEach(console::print);
+        report.notes().forEach(console::print);
+        report.comparison().ifPresent(comparison -> console.print(comparison.text()));
+        for (TrialResult result : report.unexpected()) {
+            console.detail(result.key() + ": " + result.reason());
+            result.details().forEach(line -> console.detail("  " + line));
+        }
+        GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::printWorkflowCommand);
+        GitHubNotes.summarize(report, System.getenv());
+        console.conclude(summary(directory, report));
+    }
+
+    /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
+    private static TerminalSummary summary(Path directory, CampaignReport report) {
+        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
+                .amberIf(report.damage().isPresent());
+        List<TrialResult> unexpected = report.unexpected();
+        List<String> reasons = unexpected.stream()
+                .map(result -> result.key() + ": "
+                        + result.reason().lines().findFirst().orElse(""))
+                .toList();
+        summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_CASES);
+        // An unfinished shard of a hunt counts as a case, even if its first episode has a result.
+        int notRun = Math.max(
+                report.plan().notRun(report.results()).size(),
+                report.plan().cases().size() - report.results().size());
+        if (notRun > 0) {
+            summary.add(
+                    Rank.ESSENTIAL,
+                    "missing",
+                    notRun + " of " + report.plan().cases().size() + " cases not run"
+                            + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
+        }
+        summary.addAll(Rank.ESSENTIAL, "missing", report.shortfalls(), 2);
+        String tickets = report.results().stream()
+                .flatMap(result -> result.tickets().stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!tickets.isEmpty()) {
+            summary.add(Rank.IMPORTANT, "baseline", "matches " + tickets);
+        }
+        summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
+        summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
+        unexpected.stream()
+                .filter(result -> result.status() == TrialResult.Status.INVALID)
+                .flatMap(result -> result.directory().stream())
+                .findFirst()
+                .ifPresent(run -> summary.addNext(
+                        NextCommands.command("explain " + NextCommands.word(run.path())), "the first violation"));
+        return summary;
+    }
+
+    static int exitCode(CampaignReport report) {
+        return exitCode(report.outcome());
+    }
+
+    /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
+    static int exitCode(List<TrialResult> results, int planned) {
+        return exitCode(CampaignOutcome.of(results, results.size() >= planned));
+    }
+
+    private static int exitCode(CampaignOutcome outcome) {
+        return switch (outcome) {
+            case PASSED -> ExitCode.VALID;
+            case FAILED -> ExitCode.INVALID;
+            case UNKNOWN -> ExitCode.UNKNOWN;
+            case ERROR -> ExitCode.HARNESS;
+        };
+    }
+}

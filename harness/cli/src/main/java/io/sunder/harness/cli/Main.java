@@ -1,0 +1,264 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.history.BaselineCommand;
+import io.sunder.harness.cli.history.CheckCommand;
+import io.sunder.harness.cli.history.ExplainCommand;
+import io.sunder.harness.cli.history.ExportCommand;
+import io.sunder.harness.cli.history.ImportCommand;
+import io.sunder.harness.cli.history.ReportCommand;
+import io.sunder.harness.cli.option.Converters;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.HelpLayout;
+import io.sunder.harness.cli.option.ScriptGuard;
+import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.cli.setup.CompletionCommand;
+import io.sunder.harness.cli.setup.DoctorCommand;
+import io.sunder.harness.cli.setup.FetchCommand;
+import io.sunder.harness.cli.setup.ImagesCommand;
+import io.sunder.harness.cli.setup.InitCommand;
+import io.sunder.harness.cli.setup.ListCommand;
+import io.sunder.harness.cli.setup.SchemasCommand;
+import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.RunProvenance;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.SunderException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The {@code sunder} command. All subcommands inherit its help options. */
+@Command(
+        name = "sunder",
+        scope = ScopeType.INHERIT,
+        mixinStandardHelpOptions = true,
+        versionProvider = Main.JarVersion.class,
+        description = {"Tests whether Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
+        subcommands = CommandLine.HelpCommand.class)
+public final class Main implements Runnable {
+    private static final String FOOTER = """
+
+            'sunder help COMMAND' shows the options and subcommands of a command.
+            'sunder selftest' and 'sunder bench' test and measure Sunder itself.
+
+            First steps:
+              sunder run             run the quickstart on a real Kafka cluster
+              sunder report open     open the HTML report of the latest run
+              sunder list scenarios  choose another scenario for 'sunder run'
+              sunder init            write a scenario of your own
+
+            Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,
+                        254 invalid arguments or input, 255 harness error.""";
+
+    private static final List<CommandGroup> GROUPS = List.of(
+            new CommandGroup(
+                    "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
+            new CommandGroup(
+                    "Search",
+                    List.of(
+                            CampaignCommand.class,
+                            HuntCommand.class,
+                            ReplayCommand.class,
+                            ShrinkCommand.class,
+                            MergeCommand.class,
+                            BaselineCommand.class)),
+            new CommandGroup(
+                    "Analyse",
+                    List.of(
+                            CheckCommand.class,
+                            ExplainCommand.class,
+                            ReportCommand.class,
+                            ImportCommand.class,
+                            ExportCommand.class)),
+            new CommandGroup(
+                    "Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
+
+    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces with errors.")
+    private boolean debug;
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    private Main() {}
+
+    /** A picocli command that another jar contributes through {@link ServiceLoader}, such as {@code selftest}. */
+    public interface Subcommand {}
+
+    private record CommandGroup(String title, List<Class<?>> commands) {}
+
+    /** Stands for the built-in broker in help and completion. The launcher script starts the broker itself. */
+    @Command(
+            name = "broker",
+            description = {
+                "Starts the built-in broker alone, as a small Kafka for tests.",
+                "'sunder broker --help' lists its options."
+            })
+    static final class BrokerCommand implements Runnable {
+        @Unmatched
+        List<String> arguments = new ArrayList<>();
+
+        @Override
+        public void run() {
+            throw new RunException(
+                    "the broker is started by the launcher script; run 'sunder broker' with no option before 'broker'");
+        }
+    }
+
+    @Command(
+            name = "setup",
+            description = "Downloads Kafka, builds images, or sets up shells and editors.",
+            subcommands = {FetchCommand.class, ImagesCommand.class, CompletionCommand.class, SchemasCommand.class})
+    static final class SetupCommand implements Runnable {
+        @Spec
+        private CommandSpec command = CommandSpec.create();
+
+        @Override
+        public void run() {
+            command.commandLine().usage(System.out);
+        }
+    }
+
+    /** Reads the version from the jar's manifest. */
+    static final class JarVersion implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"sunder " + RunProvenance.sunderVersion()};
+        }
+    }
+
+    /** Runs the command line and exits with its code. */
+    public static void main(String[] arguments) {
+        if (ScriptGuard.isNeeded()) {
+            ScriptGuard.watch();
+        }
+        StandardOutput output = StandardOutput.install();
+        int code = ExitCode.HARNESS;
+        try {
+            CacheDirectory.redirectNativeLibraries();
+            code = execute(arguments);
+        } catch (OutOfMemoryError e) {
+            System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
+        } catch (LinkageError e) {
+            System.err.println("sunder: the installation is damaged (" + e + "); remove harness/cli/target and try again");
+        } catch (RuntimeException | Error e) {
+            // The JVM would exit with 1, which is the exit code for a violation.
+            System.err.println("sunder: unexpected error: " + e);
+        }
+        System.exit(output.end(code));
+    }
+
+    static int execute(String... arguments) {
+        return commandLine().execute(withHelpOption(arguments));
+    }
+
+    /** Turns {@code help COMMAND...} into {@code COMMAND... --help}. Picocli's help knows no nested commands. */
+    private static String[] withHelpOption(String... arguments) {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        words.removeIf("--debug"::equals);
+        if (words.size() < 2 || !words.get(0).equals("help") || words.get(1).startsWith("-")) {
+            return arguments;
+        }
+        return Stream.concat(words.stream().skip(1), Stream.of("--help")).toArray(String[]::new);
+    }
+
+    /** Returns the root command with all its subcommands. */
+    public static CommandLine commandLine() {
+        Main main = new Main();
+        CommandLine command = new CommandLine(main);
+        GROUPS.forEach(group -> group.commands().forEach(command::addSubcommand));
+        ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
+        command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
+        command.setParameterExceptionHandler((error, arguments) -> usage(error));
+        command.setExecutionStrategy(parsed -> {
+            rejectIgnoredArguments(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
+        Converters.register(command);
+        command.setUsageHelpAutoWidth(true);
+        command.setCaseInsensitiveEnumValuesAllowed(true);
+        HelpLayout.install(command);
+        // Set last and on the root only, so that subcommands inherit neither the footer nor the grouped list.
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
+        usage.sectionMap(sections).commandListHeading("").footer(FOOTER.split("\n", -1));
+        return command;
+    }
+
+    /** Only the last command runs, so arguments of a command before its subcommand would be silently ignored. */
+    private static void rejectIgnoredArguments(ParseResult root) {
+        for (ParseResult parent = root.subcommand();
+                parent != null && parent.hasSubcommand();
+                parent = parent.subcommand()) {
+            if (parent.matchedArgs().stream().anyMatch(argument -> !argument.inherited())) {
+                String name = parent.subcommand().commandSpec().name();
+                throw new ParameterException(
+                        parent.commandSpec().commandLine(),
+                        "'" + name + "' is a subcommand and must directly follow '"
+                                + parent.commandSpec().name() + "'; for a file of that name, write ./" + name);
+            }
+        }
+    }
+
+    private static String groupedCommands(Help help) {
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup group : GROUPS) {
+            text.append(help.createHeading("%n%s:%n", group.title()));
+            for (Class<?> type : group.commands()) {
+                String name = type.getAnnotation(Command.class).name();
+                CommandSpec subcommand = help.subcommands().get(name).commandSpec();
+                text.append(String.format(
+                        "  %-9s %s%n", name, subcommand.usageMessage().description()[0]));
+            }
+        }
+        return text.toString();
+    }
+
+    @Override
+    public void run() {
+        command.commandLine().usage(System.out);
+    }
+
+    private int report(Exception error, CommandLine line) {
+        if (debug) {
+            error.printStackTrace(System.err);
+        }
+        if (error instanceof UsageException) {
+            return usage(new ParameterException(line, error.getMessage()));
+        }
+        if (error instanceof SunderException known) {
+            System.err.println("sunder: " + error.getMessage());
+            return ExitCode.of(known);
+        }
+        System.err.println("sunder: unexpected error: " + error);
+        if (!debug) {
+            System.err.println("        (--debug prints the stack trace)");
+        }
+        return ExitCode.HARNESS;
+    }
+
+    private static int usage(ParameterException error) {
+        CommandLine line = error.getCommandLine();
+        System.err.println("sunder: " + error.getMessage());
+        if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {
+            System.err.println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
+        }
+        return ExitCode.USAGE;
+    }
+}

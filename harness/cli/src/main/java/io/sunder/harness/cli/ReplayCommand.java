@@ -1,0 +1,308 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cli.option.Converters.NameValue;
+import io.sunder.harness.cli.option.DebugOptions;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.RuntimeOptions;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.cli.option.TrustOption;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.CrashPointSummary;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.search.crash.CrashSweep;
+import io.sunder.harness.search.trial.Reproduction;
+import io.sunder.harness.search.trial.SavedRun;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialRunner;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder replay}: repeats a run, and measures how often it has the same result. */
+@Command(
+        name = "replay",
+        description = {
+            "Repeats a run, and reports how often the same anomalies appear.",
+            "It uses the run's schedule.yaml: the same target, defects and settings, replicas on the same brokers, and",
+            "the faults that were injected. The rate comes with a 95 %% confidence interval.",
+            "A simulated run is replayed exactly, from its scenario.yaml and seed. With --runtime process or docker, it is tried on",
+            "real nodes instead, and its report then says whether they have confirmed it.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder replay latest",
+            "  sunder replay store/quickstart/20261202T165412.878Z --times 20",
+            "  sunder replay latest --log-level debug",
+            "  sunder replay latest --crash-points",
+            "  sunder replay latest --runtime process --times 5",
+            "  sunder replay latest --times 20 --target kafka:4.3.1,kafka:4.4.0,kafka-home:fixed",
+            "  sunder replay latest --times 10 --json | jq .reproduced.rate",
+            "",
+            "RUN is a run directory, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
+            "Exit code: that of the worst replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
+            "           2 if an exact replay has diverged; 254 if there is no such run, or it needs --trust."
+        })
+final class ReplayCommand implements Callable<Integer> {
+    @Mixin
+    private ReplayOptions options = new ReplayOptions();
+
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            description = "Number of replays, which run one after another (default: ${DEFAULT-VALUE}).")
+    private int times = 1;
+
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
+            split = ",",
+            description =
+                    "Replay on these targets instead, without planted defects, and print the rate on each; separated by commas.")
+    private List<String> targets = new ArrayList<>();
+
+    @Option(
+            names = "--keep-all",
+            description = "Keep all replays, not only the first that reproduces the run and the first that does not.")
+    private boolean keepAll;
+
+    @Option(
+            names = "--crash-points",
+            paramLabel = "distinct|all",
+            arity = "0..1",
+            fallbackValue = "distinct",
+            description =
+                    "Replay the valid run of an application with a crash before and after each of its effects, and"
+                            + " report the unsafe windows. The same command continues after an interruption.")
+    private Optional<CrashSweep.Scope> crashPoints = Optional.empty();
+
+    @Option(
+            names = "--json",
+            description =
+                    "Print one JSON object at the end, or one for each --target, and all other output to standard error.")
+    private boolean json;
+
+    @Mixin
+    private DebugOptions debug = new DebugOptions();
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        UsageException.requireAtLeast(1, "--times", times);
+        if (crashPoints.isPresent()) {
+            return sweep(crashPoints.get());
+        }
+        if (times == 1) {
+            SimulatedRun.expectFew();
+        }
+        SavedRun saved = options.open();
+        if (!targets.isEmpty()) {
+            return onTargets(saved);
+        }
+        Reproduction reproduction = reproduction(saved);
+        saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
+        Validation.require(trial(saved, 1).settings());
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print("replay    " + saved.directory() + "  ("
+                    + saved.outcome().json() + "; looking for " + reproduction.symptom() + ")");
+            options.prepare(saved, console);
+            debug.announce(console);
+            TrialRunner runner = new TrialRunner(shutdown.runs());
+            for (int number = 1; number <= times && !runner.isStopped(); number++) {
+                console.progress("replay " + number + " of " + times);
+                Optional<TrialResult> replay = reproduction.replay(runner, trial(saved, number));
+                console.print(replay.isPresent() ? reproduction.lastRow(times) : "stopped");
+                replay.flatMap(reproduction::comparison)
+                        .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines())
+                                .forEach(console::print));
+            }
+            saveConfirmation(saved, reproduction, console);
+            int exitCode = exitCode(reproduction, times);
+            ReplayOutput.print(saved, reproduction, exitCode, console);
+            if (json) {
+                System.out.println(reproduction.json(saved.directory(), times));
+            }
+            return shutdown.exitWith(exitCode);
+        }
+    }
+
+    private int sweep(CrashSweep.Scope scope) throws InterruptedException {
+        if (times != 1 || keepAll || options.exact || !targets.isEmpty() || !options.anomalies.isEmpty()) {
+            throw new UsageException(
+                    "--crash-points cannot be combined with --times, --keep-all, --exact, --target or --anomaly");
+        }
+        SavedRun saved = options.open();
+        CrashSweep sweep = new CrashSweep(saved, scope);
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print("replay    " + saved.directory());
+            options.prepare(saved, console);
+            Optional<CrashPointSummary> summary = sweep.execute(new TrialRunner(shutdown.runs()), console);
+            if (summary.isEmpty()) {
+                console.result("stopped; the same command continues");
+                return shutdown.exitWith(ExitCode.UNKNOWN);
+            }
+            console.result("");
+            summary.get().lines().forEach(console::result);
+            console.result("report     " + RunDirectory.of(saved.directory()).report());
+            if (json) {
+                System.out.println(summary.get().json());
+            }
+            return shutdown.exitWith(
+                    !summary.get().windows().isEmpty()
+                            ? ExitCode.INVALID
+                            : summary.get().undecided().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN);
+        }
+    }
+
+    private Reproduction reproduction(SavedRun saved) {
+        return new Reproduction(
+                saved.outcome(),
+                saved.select(options.anomalies).stream().map(saved::symptom).toList(),
+                keepAll);
+    }
+
+    /** The first replay has the run's own seed. A target that cannot start the scenario is tried only once. */
+    private int onTargets(SavedRun saved) throws InterruptedException {
+        Map<String, Reproduction> byTarget = new LinkedHashMap<>();
+        targets.forEach(target -> byTarget.put(
+                UsageException.wrapInvalid(() -> Target.parse(target)).toString(), reproduction(saved)));
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            options.prepare(saved, console);
+            TrialRunner runner = new TrialRunner(shutdown.runs());
+            Scenario scenario = saved.scenario(options.exact);
+            for (Map.Entry<String, Reproduction> target : byTarget.entrySet()) {
+                Reproduction reproduction = target.getValue();
+                console.print("replay    " + saved.directory() + " on " + target.getKey());
+                for (int number = 0;
+                        number < times
+                                && reproduction.replays().stream().limit(1).allMatch(TrialResult::hasVerdict);
+                        number++) {
+                    RunSettings settings = saved.trial(
+                                    scenario.withSeed(scenario.seed() + number), options.store.directory)
+                            .settings();
+                    Trial trial = Trial.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
+                    reproduction
+                            .replay(runner, trial.withFollowUp(FollowUp.REPORT))
+                            .ifPresent(replay -> console.print(reproduction.lastRow(times)));
+                }
+            }
+            int exitCode = byTarget.values().stream()
+                    .map(reproduction -> exitCode(reproduction, times))
+                    .reduce(ExitCode.VALID, ExitCode::worse);
+            ReplayOutput.printRates(byTarget, exitCode, console);
+            if (json) {
+                byTarget.forEach((target, reproduction) ->
+                        System.out.println(reproduction.json(saved.directory(), times, target)));
+            }
+            return shutdown.exitWith(exitCode);
+        }
+    }
+
+    /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
+    private Trial trial(SavedRun saved, int number) {
+        Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
+        boolean variesSeed = saved.runtime() == RuntimeKind.SIMULATION
+                && saved.exactScenario().isEmpty();
+        Trial trial = saved.trial(
+                variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
+        return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
+    }
+
+    private static void saveConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
+        try {
+            saved.recordConfirmation(reproduction.symptom(), reproduction.rate());
+        } catch (SunderException e) {
+            console.note("the result was not saved with the original run: " + e.getMessage());
+        }
+    }
+
+    /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
+    static int exitCode(Reproduction reproduction, int times) {
+        List<TrialResult> replays = reproduction.replays();
+        boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
+        return replays.stream()
+                .map(replay -> diverged && replay.hasVerdict() ? ExitCode.UNKNOWN : ExitCode.of(replay.status()))
+                .reduce(replays.size() < times ? ExitCode.UNKNOWN : ExitCode.VALID, ExitCode::worse);
+    }
+
+    /** The arguments that {@code replay} and {@code shrink} share. */
+    static final class ReplayOptions {
+        @Parameters(paramLabel = "RUN", description = "The run, such as latest.")
+        private String run = "latest";
+
+        @Mixin
+        private StoreOption store = new StoreOption();
+
+        @Option(
+                names = "--anomaly",
+                paramLabel = "ANOMALY",
+                description =
+                        "Look for this guarantee or anomaly instead of the run's violations or its allowed loss; may be repeated for replay.")
+        List<AnomalySelector> anomalies = new ArrayList<>();
+
+        @Option(
+                names = "--exact",
+                description =
+                        "Use the recorded node ids and times instead of the planned roles and events. An exact replay in simulation ignores it.")
+        boolean exact;
+
+        @Option(
+                names = "--property",
+                paramLabel = "KEY=VALUE",
+                description =
+                        "Set a node property, such as a password, which is not saved with a run; may be repeated.")
+        private List<NameValue> properties = new ArrayList<>();
+
+        @Mixin
+        private TrustOption trust = new TrustOption();
+
+        @Mixin
+        RuntimeOptions runtime = new RuntimeOptions();
+
+        SavedRun open() {
+            SavedRun saved =
+                    SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
+            return saved.with(runtime.choice());
+        }
+
+        /** Prepares the runtime, and says how the trials will differ from the run. */
+        void prepare(SavedRun saved, Console console) {
+            if (saved.modified() && saved.simulated().isPresent()) {
+                console.note(
+                        "--property changes the scenario, so this neither replays the run exactly nor confirms it");
+            }
+            saved.omittedFaults()
+                    .forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
+            if (saved.runtime() == RuntimeKind.SIMULATION) {
+                SimulatedRun.prepare(console);
+            }
+        }
+    }
+}

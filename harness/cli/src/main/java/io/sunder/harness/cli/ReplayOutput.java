@@ -1,0 +1,80 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.search.trial.Reproduction;
+import io.sunder.harness.search.trial.SavedRun;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Prints the end of {@code sunder replay}: the rate, and what the most relevant replay has shown. */
+final class ReplayOutput {
+    private ReplayOutput() {}
+
+    /** Prints the summary. Its result is that of the exit code, which is the worst of all replays. */
+    static void print(SavedRun saved, Reproduction reproduction, int exitCode, Console console) {
+        List<String> rates = reproduction.summary();
+        TerminalSummary summary = ExitCode.summary(exitCode, "VALID", "INVALID", rates.get(0))
+                .amberIf(reproduction.replays().stream()
+                        .anyMatch(replay -> replay.guarantees().hasAllowedDamage()));
+        reproduction.replays().stream()
+                .filter(reproduction::hasDiverged)
+                .flatMap(replay -> reproduction.comparison(replay).stream())
+                .findFirst()
+                .ifPresent(
+                        comparison -> summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
+        reproduction.replays().stream()
+                .filter(replay -> ExitCode.of(replay.status()) == exitCode
+                        && !replay.message().isEmpty())
+                .findFirst()
+                .ifPresent(replay -> summary.add(
+                        Rank.ESSENTIAL,
+                        exitCode == ExitCode.UNKNOWN || exitCode == ExitCode.HARNESS ? "because" : "found",
+                        replay.message()));
+        rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
+        SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
+                .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
+        for (TrialResult replay : reproduction.kept()) {
+            console.print(
+                    "kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
+            if (console.isVerbose()) {
+                replay.directory().ifPresent(run -> RunOutput.printDetails(console, HistoryCheck.check(run.history())));
+            }
+        }
+        reproduction.kept().stream()
+                .findFirst()
+                .ifPresent(replay -> replay.directory()
+                        .ifPresent(run -> NextCommands.addForRun(
+                                summary,
+                                run,
+                                replay.status() == TrialResult.Status.INVALID
+                                        || replay.guarantees().hasAllowedDamage())));
+        console.conclude(summary);
+    }
+
+    /** Prints a table with the rate on each target. */
+    static void printRates(Map<String, Reproduction> byTarget, int exitCode, Console console) {
+        int width = byTarget.keySet().stream().mapToInt(String::length).max().orElseThrow();
+        console.print("");
+        byTarget.forEach((target, reproduction) -> console.result(
+                String.format(Locale.ROOT, "%-" + width + "s  %s", target, reproduction.describeRate())));
+        List<String> affected = byTarget.entrySet().stream()
+                .filter(target -> target.getValue().rate().hits() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        String symptom = byTarget.values().iterator().next().symptom().toString();
+        console.conclude(ExitCode.summary(
+                exitCode,
+                "VALID",
+                "INVALID",
+                "reproduced " + symptom + " on " + (affected.isEmpty() ? "no target" : String.join(", ", affected))));
+    }
+}

@@ -1,0 +1,140 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.ReproducedBug;
+import io.sunder.harness.search.summary.FindingSummary;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Category;
+import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.histories.verdict.VerdictText;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Prints the end of a single run: its details if they were requested, its verdict, and the next commands. */
+final class RunOutput {
+    private final Console console;
+    private final Verdict verdict;
+    private final TerminalSummary summary;
+
+    RunOutput(Console console, Verdict verdict) {
+        this.console = console;
+        this.verdict = verdict;
+        this.summary = TerminalVerdict.of(verdict);
+        printDetails(console, verdict);
+    }
+
+    /** Prints all details of a verdict if the console is verbose. */
+    static void printDetails(Console console, Verdict verdict) {
+        String details = VerdictText.details(verdict, StandardOutput.colours(), VerdictText.DEFAULT_EXAMPLES);
+        console.detail("\n" + details.stripTrailing());
+    }
+
+    /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
+    RunOutput expecting(TrialResult result) {
+        if (result.expected() != Status.VALID) {
+            summary.add(Rank.IMPORTANT, "expected", describeExpectation(result));
+        }
+        return this;
+    }
+
+    /** Says whether a campaign would accept the result. */
+    static String describeExpectation(TrialResult result) {
+        String expected = result.expected().json();
+        if (result.category() == Category.AS_EXPECTED) {
+            return expected + ": the scenario is meant to have this verdict";
+        } else if (result.status() != result.expected()) {
+            return expected + ", but the verdict is " + result.status().json();
+        } else if (result.category() == Category.UNKNOWN) {
+            return expected + ", but the run also has reasons for an unknown verdict";
+        }
+        return result.findings().expectedAnomalies().stream()
+                .map(AnomalySelector::json)
+                .collect(Collectors.joining(" or ", "only ", ", but the violations are " + result.anomalies()));
+    }
+
+    /** Says whether the run shows the bug that its scenario describes. */
+    void reproducing(ReproducedBug bug, RunDirectory run) {
+        List<String> differences = bug.differences(verdict, run.logs());
+        summary.add(
+                Rank.IMPORTANT,
+                "bug",
+                differences.isEmpty()
+                        ? "reproduces " + bug.ticket()
+                        : "differs from " + bug.ticket() + ": " + String.join(", ", differences));
+    }
+
+    /** Adds what the user's own programs have appended to the history. */
+    RunOutput appended(String description) {
+        summary.add(Rank.ESSENTIAL, "appended", description);
+        return this;
+    }
+
+    /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the result. */
+    RunOutput comparing(TrialResult result, Baseline known) {
+        List<String> parts = new ArrayList<>();
+        if (!result.tickets().isEmpty()) {
+            parts.add("matches " + String.join(", ", result.tickets())
+                    + (result.hasOnlyKnownFindings()
+                            ? ", so the exit code is " + ExitCode.of(result.statusWithoutKnown())
+                            : ", but other violations are new"));
+        }
+        result.newFindings().stream()
+                .flatMap(group ->
+                        known.resemblance(group.signature(), result.key().scenario(), result.provenance()).stream())
+                .distinct()
+                .forEach(parts::add);
+        if (!parts.isEmpty()) {
+            summary.add(Rank.IMPORTANT, "baseline", String.join("; ", parts));
+        }
+        FindingSummary.of(List.of(result), known).lines().forEach(console::detail);
+        return this;
+    }
+
+    /** Prints the verdict, which does not have to wait for the automatic replay and the report. */
+    void printVerdict(RunDirectory run) {
+        console.conclude(summary.leaveRoomFor(sequel(run, verdict, true)));
+    }
+
+    /** Prints what follows the verdict once the run's directory is complete. */
+    static void printSequel(Console console, RunDirectory run, Verdict verdict) {
+        console.endPhase();
+        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID)
+                .filter(SimulationSummary::diverged)
+                .ifPresent(simulation -> simulation.lines().forEach(console::detail));
+        console.verbatim(console.render(sequel(run, verdict, Files.exists(run.report()))));
+    }
+
+    private static TerminalSummary sequel(RunDirectory run, Verdict verdict, boolean hasReport) {
+        TerminalSummary sequel = TerminalSummary.sequel();
+        SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID).ifPresent(simulation -> {
+            List<String> evidence = new ArrayList<>(simulation.confirmation());
+            if (simulation.diverged()) {
+                sequel.add(Rank.ESSENTIAL, "replayed", String.join("; ", simulation.replay()));
+            } else if (!simulation.replay().isEmpty()) {
+                evidence.add(0, "replayed exactly");
+            }
+            if (!evidence.isEmpty()) {
+                sequel.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
+            }
+        });
+        if (hasReport) {
+            sequel.addPath("report", NextCommands.relative(run.report()));
+        }
+        NextCommands.add(sequel, NextCommands.name(run), verdict.leading().isPresent());
+        return sequel;
+    }
+}

@@ -1,0 +1,216 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.Console.Colour;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.search.shrink.ShrinkDirectory;
+import io.sunder.harness.search.shrink.ShrinkListener;
+import io.sunder.harness.search.shrink.ShrinkReport;
+import io.sunder.harness.search.shrink.ShrinkResult;
+import io.sunder.harness.search.shrink.ShrinkResult.Decision;
+import io.sunder.harness.search.shrink.ShrinkTask;
+import io.sunder.harness.search.trial.Proportion;
+import io.sunder.harness.search.trial.SavedRun;
+import io.sunder.harness.search.trial.TimeBudget;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialRunner;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code sunder shrink}: finds the smallest scenario that reproduces the anomaly of a run. */
+@Command(
+        name = "shrink",
+        description = {
+            "Finds the smallest scenario that reproduces the anomaly of a run.",
+            "It removes faults, clients, partitions, operations and non-default settings, and shortens the run. It writes",
+            "a scenario file, a short history and a summary. Repeat the command to resume.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder shrink latest",
+            "  sunder shrink store/my-scenario/20261202T165412.878Z --budget 2h --times 10",
+            "",
+            "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
+            "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if it shows the",
+            "anomaly, and the result is a scenario with a seed that replays exactly. A run on real nodes is shrunk in",
+            "simulation if it shows its anomaly there, and the result is then confirmed on real nodes.",
+            "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
+            "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
+        })
+final class ShrinkCommand implements Callable<Integer> {
+    @Mixin
+    private ReplayOptions options = new ReplayOptions();
+
+    @Option(names = "--budget", paramLabel = "TIME", description = "Maximum duration of this call (default: 30m).")
+    private Duration budget = Duration.ofMinutes(30);
+
+    @Option(
+            names = "--times",
+            paramLabel = "N",
+            description =
+                    "Number of trials of the original, at least 3 on real nodes, and the maximum per candidate. The result is confirmed by"
+                            + " up to twice as many. In simulation: the number of seeds per candidate for a rare race (default: ${DEFAULT-VALUE}).")
+    private int times = 5;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "The directory for trials and results (default: shrink-ANOMALY in the run directory).")
+    private Optional<Path> folder = Optional.empty();
+
+    @Mixin
+    private SharedOptions.Fresh fresh = new SharedOptions.Fresh();
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ShrinkTask task = task();
+        ShrinkDirectory directory = new ShrinkDirectory(folder.orElseGet(() -> defaultFolder(task)));
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            console.print("shrink    " + task.run().directory());
+            console.print("          minimizing for " + task.anomaly().json());
+            options.prepare(task.run(), console);
+            TrialRunner runner = new TrialRunner(shutdown.runs());
+            TimeBudget time = new TimeBudget(budget);
+            Optional<ShrinkTask> simulated = task.run().runtime() != RuntimeKind.SIMULATION
+                            && options.runtime.choice().runtime().isEmpty()
+                            && (fresh.enabled || !task.hasStartedIn(directory))
+                    ? task.inSimulation()
+                    : Optional.empty();
+            if (simulated.isPresent()) {
+                console.print("          in simulation first; with --runtime, the search stays on real nodes");
+                SimulatedRun.prepare(console);
+                console.progress("running the first trial");
+                ShrinkReport report =
+                        simulated.get().shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
+                if (report.history().isPresent()) {
+                    console.progress("confirming the result on real nodes");
+                    Proportion rate = task.confirm(report.result().smallest().orElseThrow(), runner, directory);
+                    return conclude(
+                            task.withConfirmation(report, rate, directory), directory, Optional.of(rate), console);
+                }
+                if (runner.isStopped()) {
+                    return conclude(report, directory, Optional.empty(), console);
+                }
+                console.print("          not shown in simulation; searching on real nodes");
+            }
+            console.progress("running the first trial");
+            boolean anew = fresh.enabled || simulated.isPresent();
+            return conclude(
+                    task.shrink(runner, directory, anew, time, new ShrinkProgress(console)),
+                    directory,
+                    Optional.empty(),
+                    console);
+        }
+    }
+
+    /** Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there. */
+    private static int conclude(
+            ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> onRealNodes, Console console) {
+        console.print("");
+        console.print(report.summary());
+        report.history().ifPresent(history -> console.print("history    " + history));
+        Optional<String> unfinished = onRealNodes
+                .filter(rate -> rate.hits() == 0)
+                .map(
+                        rate ->
+                                "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
+                .or(report.result()::unfinished);
+        TerminalSummary summary = summary(report, unfinished, directory);
+        onRealNodes.ifPresent(rate -> summary.add(
+                Rank.ESSENTIAL,
+                "evidence",
+                "shown in " + rate.hits() + " of " + rate.trials() + " runs on real nodes"));
+        console.conclude(summary);
+        return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+    }
+
+    private static TerminalSummary summary(
+            ShrinkReport report, Optional<String> unfinished, ShrinkDirectory directory) {
+        ShrinkResult result = report.result();
+        TerminalSummary summary = unfinished
+                .map(reason -> new TerminalSummary(Colour.YELLOW, "UNFINISHED", reason))
+                .orElseGet(() -> new TerminalSummary(
+                        Colour.GREEN,
+                        "MINIMAL",
+                        "no smaller scenario shows " + report.task().anomaly().json()));
+        report.describeSmallest().ifPresent(text -> summary.add(Rank.ESSENTIAL, "scenario", text));
+        if (result.smallest().isEmpty()
+                || (result.unfinished().isPresent() && report.history().isPresent())) {
+            summary.add(Rank.ESSENTIAL, "resume", "run the command again");
+        }
+        if (report.history().isPresent()) {
+            summary.addPath("report", NextCommands.relative(directory.summary()));
+            summary.addNext(report.command(), "run it");
+        }
+        return summary;
+    }
+
+    /** The run may have been downloaded, so its author must not be able to redirect the results. */
+    private static Path defaultFolder(ShrinkTask task) {
+        Path path = task.run().directory().resolve("shrink-" + task.anomaly().json());
+        if (Files.isSymbolicLink(path)) {
+            throw new UsageException(path + " is a link; remove it, or choose another directory with --folder");
+        }
+        return path;
+    }
+
+    private ShrinkTask task() {
+        UsageException.requireAtLeast(1, "--times", times);
+        if (options.anomalies.size() > 1) {
+            throw new UsageException("shrink takes only one --anomaly");
+        }
+        SavedRun saved = options.open();
+        List<AnomalySelector> anomalies = saved.select(options.anomalies);
+        if (anomalies.isEmpty()) {
+            throw new UsageException(saved.directory() + " is "
+                    + saved.outcome().json() + ": there is no violation, loss or duplicate to reproduce");
+        }
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, SimulatedRun.parallelism());
+    }
+
+    private record ShrinkProgress(Console console) implements ShrinkListener {
+        @Override
+        public void completed(TrialResult result, Proportion rate, Duration remaining) {
+            long seconds = Math.max(0, remaining.toSeconds());
+            console.detail(("trial     " + result.status().json() + "  " + result.message()).stripTrailing());
+            console.progress(String.format(
+                    Locale.ROOT,
+                    "last trial %s in %.0f s, shown %d of %d; %s left",
+                    result.status().json(),
+                    result.seconds(),
+                    rate.hits(),
+                    rate.trials(),
+                    seconds >= 120 ? (seconds + 30) / 60 + " min" : seconds + " s"));
+        }
+
+        @Override
+        public void decided(Decision decision) {
+            console.print(ShrinkReport.row(decision));
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.RunResult;
+import io.sunder.harness.ScenarioRunner;
+import io.sunder.harness.cli.option.Converters;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.RunOptions;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.cli.up.UpListener;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.run.plan.Interruption.StoppedException;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.workloads.client.Clock;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** {@code sunder up}: starts a cluster with fault injection for the user's own programs. */
+@Command(
+        name = "up",
+        customSynopsis = "sunder up [OPTIONS] [SCENARIO] [-- COMMAND...]",
+        description = {"Starts a cluster with faults for your own tests and tools.", ""},
+        footer = {
+            "",
+            "Examples:",
+            "  sunder up                        stays up; type 'kill leader(orders-0)'",
+            "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
+            "",
+            "The command's environment has SUNDER_HISTORY, SUNDER_RUN, and an application's variables, such as SUNDER_BOOTSTRAP.",
+            "The exit code is 1 if the command fails, otherwise that of the verdict."
+        })
+final class UpCommand implements Callable<Integer> {
+    private static final String DEFAULT_SCENARIO = "name: up\nworkload: {producers: 1, consumers: 1, rate: 20}\n";
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "SCENARIO -- COMMAND",
+            description =
+                    "A scenario file or a name from the library (default: three brokers, the topic orders, no faults)."
+                            + " After --, the command to run; without one, the cluster stays up and accepts commands.")
+    private List<String> positionals = new ArrayList<>();
+
+    @Mixin
+    private RunOptions options = new RunOptions();
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (options.runtime.kind() == RunSettings.RuntimeKind.SIMULATION) {
+            throw new UsageException(
+                    "'sunder up' cannot use --runtime simulation, because your programs cannot connect to"
+                            + " a simulated cluster; use --runtime process or docker");
+        }
+        ParseResult parsed = command.root().commandLine().getParseResult();
+        List<String> program = afterDashes(parsed.originalArgs());
+        List<String> named = positionals.subList(
+                0, positionals.size() - afterDashes(parsed.expandedArgs()).size());
+        if (named.size() > 1) {
+            throw new UsageException("write -- before the command: sunder up SCENARIO -- COMMAND");
+        }
+        program.stream().findFirst().ifPresent(this::requireExecutable);
+        Scenario written = named.isEmpty()
+                ? options.overrides.parse("up", DEFAULT_SCENARIO)
+                : options.overrides.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
+        if (written.workload().application().isPresent()) {
+            throw new UsageException("the workload application starts its own instances; use 'sunder run'");
+        }
+        Console console = verbosity.open();
+        Interruption stop = new Interruption();
+        try (console;
+                GracefulShutdown shutdown = new GracefulShutdown(stop);
+                UpListener listener =
+                        new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
+            RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
+            console.print(
+                    "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
+                            + settings.scenario().seed());
+            RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
+                    .with(listener.clients())
+                    .execute(Instant.now(), listener);
+            RunOutput output = new RunOutput(console, result.verdict());
+            listener.describeAppended().ifPresent(output::appended);
+            output.printVerdict(result.directory());
+            RunOutput.printSequel(console, result.directory(), result.verdict());
+            return shutdown.exitWith(
+                    listener.commandFailed()
+                            ? ExitCode.INVALID
+                            : ExitCode.of(result.verdict().outcome()));
+        } catch (StoppedException e) {
+            console.result("sunder: " + e.getMessage());
+            return ExitCode.UNKNOWN;
+        }
+    }
+
+    private static List<String> afterDashes(List<String> arguments) {
+        return arguments.stream()
+                .dropWhile(argument -> !argument.equals("--"))
+                .skip(1)
+                .toList();
+    }
+
+    /** Fails early, before a cluster is started, if the program does not exist. */
+    private void requireExecutable(String program) {
+        Stream<String> candidates = program.contains("/")
+                ? Stream.of(program)
+                : Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                        .map(directory -> Path.of(directory, program).toString());
+        if (candidates.noneMatch(Converters::isProgram)) {
+            throw new UsageException(
+                    "'" + program + "' is not an executable; to run a shell command, write: -- sh -c 'COMMAND'");
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.OutputFile;
+import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.Console.Verbosity;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryFollower;
+import io.sunder.histories.check.MultiPassCheck;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.VerdictText;
+import io.sunder.workloads.client.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** {@code sunder check}: checks saved histories, without a cluster. */
+@Command(
+        name = "check",
+        subcommands = {CheckScenarioCommand.class, CheckClientCommand.class},
+        description = {
+            "Checks saved histories and prints their verdicts.",
+            "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder check latest --verbose",
+            "  sunder check latest --claim durability",
+            "  sunder check --json *.jsonl | jq .verdict",
+            "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
+            "  sunder check --follow latest",
+            "",
+            "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
+        })
+public final class CheckCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "HISTORY",
+            arity = "0..*",
+            description =
+                    "History files, or runs, such as latest; - is standard input, which has no trace, so no replication invariants are checked.")
+    private List<String> histories = new ArrayList<>();
+
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Option(names = "--json", description = "Print one verdict.json object per line.")
+    private boolean json;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Show the details, with N findings of each kind; 0 shows all (default: 3, with --json 10).")
+    private Optional<Integer> limit = Optional.empty();
+
+    @Option(
+            names = "--multi-pass",
+            description =
+                    "Check a few partitions at a time, for a history that does not fit in memory. The verdict is the same, except that replica reads do not count for the replication invariants. A file is checked this way automatically if memory runs out.")
+    private boolean multiPass;
+
+    @Mixin
+    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
+
+    @Mixin
+    private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
+
+    @Option(
+            names = "--follow",
+            description =
+                    "Follow a growing file: print the current verdict on one line, and the full verdict at the end (Ctrl-C).")
+    private boolean follow;
+
+    @Option(names = "--until-complete", description = "With --follow: stop when the history has a complete final read.")
+    private boolean untilComplete;
+
+    @Option(
+            names = "--idle-timeout",
+            paramLabel = "TIME",
+            description = "With --follow: stop when the file has not grown for this time.")
+    private Optional<Duration> idleTimeout = Optional.empty();
+
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            description = "With --follow: minimum time between two checks (default: 1s); extended so that"
+                    + " checking takes at most a tenth of the time.")
+    private Duration interval = Duration.ofSeconds(1);
+
+    @Option(
+            names = "--warm-up",
+            hidden = true,
+            description = "Exit with 0 whatever the verdict. The launcher uses this to create its class data archive.")
+    private boolean warmUp;
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        List<Path> files = histories.stream().map(store::history).toList();
+        validateOptions(files);
+        verbosity.validate();
+        if (follow) {
+            return follow(files.get(0), histories.get(0));
+        }
+        List<Integer> codes = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            codes.add(check(files.get(i), histories.get(i)));
+            if (files.size() > 1 && !json) {
+                System.out.println();
+            }
+        }
+        if (files.size() > 1 && !json) {
+            System.out.println(total(codes));
+        }
+        return warmUp ? ExitCode.VALID : codes.stream().reduce(ExitCode.VALID, ExitCode::worse);
+    }
+
+    private static String total(List<Integer> codes) {
+        int valid = Collections.frequency(codes, ExitCode.VALID);
+        int invalid = Collections.frequency(codes, ExitCode.INVALID);
+        int unknown = Collections.frequency(codes, ExitCode.UNKNOWN);
+        int errors = codes.size() - valid - invalid - unknown;
+        return "Total: " + codes.size() + " histories, " + valid + " valid, " + invalid + " invalid, " + unknown
+                + " unknown" + (errors == 0 ? "" : ", " + errors + " could not be checked");
+    }
+
+    private void validateOptions(List<Path> files) {
+        if (files.isEmpty()) {
+            throw new UsageException("no history given; name a file, or a run such as latest");
+        } else if (Collections.frequency(files, OutputFile.STANDARD) > 1) {
+            throw new UsageException("standard input can be read only once");
+        } else if (follow && (files.size() > 1 || files.contains(OutputFile.STANDARD))) {
+            throw new UsageException("--follow takes one file");
+        } else if (follow && multiPass) {
+            throw new UsageException("--follow cannot be combined with --multi-pass");
+        } else if (limit.filter(requested -> requested < 0).isPresent()) {
+            throw new UsageException("--limit must not be negative");
+        } else if (!follow && (untilComplete || idleTimeout.isPresent())) {
+            throw new UsageException("--until-complete and --idle-timeout require --follow");
+        }
+    }
+
+    /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
+    private int check(Path file, String name) throws InterruptedException {
+        HistorySource source = StoreOption.source(file).claiming(claim.claim());
+        try {
+            Verdict verdict = verdict(source);
+            print(verdict, name, StandardOutput.console());
+            return ExitCode.of(verdict.outcome());
+        } catch (HistoryException e) {
+            return failed(source, e.getMessage(), ExitCode.USAGE);
+        } catch (IOException e) {
+            return failed(
+                    source,
+                    "cannot write to " + scratch.directory + ": " + IoReason.of(e)
+                            + "; choose another directory with --scratch",
+                    ExitCode.HARNESS);
+        } catch (RuntimeException e) {
+            return failed(source, source.where() + ": unexpected error: " + e, ExitCode.HARNESS);
+        } catch (OutOfMemoryError e) {
+            return failed(
+                    source,
+                    source.where() + ": out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g"
+                            + (multiPass || Files.isRegularFile(file) ? "" : ", or try --multi-pass"),
+                    ExitCode.HARNESS);
+        }
+    }
+
+    private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
+        // Progress must not mix with verdicts that another program reads.
+        try (Console console = verbosity.open(!StandardOutput.isTerminal())) {
+            console.progressIfSlow("checking " + source.where());
+            Consumer<String> progress = line -> console.print("sunder: " + source.where() + ": " + line);
+            return multiPass
+                    ? MultiPassCheck.check(
+                            source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
+                    : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress);
+        }
+    }
+
+    private int maxExamples() {
+        return limit.map(requested -> requested == 0 ? Integer.MAX_VALUE : requested)
+                .orElse(Findings.DEFAULT_EXAMPLES);
+    }
+
+    /** Prints a verdict. {@code name} is the argument that names its history. */
+    private void print(Verdict verdict, String name, Console console) {
+        if (json) {
+            console.verbatim(verdict.toJson());
+            return;
+        }
+        if (limit.isPresent() || verbosity.level() == Verbosity.VERBOSE) {
+            int examples = limit.isPresent() ? maxExamples() : VerdictText.DEFAULT_EXAMPLES;
+            console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
+        }
+        TerminalSummary summary = TerminalVerdict.of(verdict).add(Rank.ESSENTIAL, "history", verdict.history());
+        if (!name.equals(OutputFile.STANDARD.toString())) {
+            boolean isRun = !Files.isRegularFile(Path.of(name));
+            String storeOption = isRun && !store.directory.equals(new StoreOption().directory)
+                    ? " --store " + NextCommands.word(store.directory)
+                    : "";
+            NextCommands.add(
+                    summary,
+                    NextCommands.word(Path.of(name)) + storeOption,
+                    verdict.leading().isPresent());
+        }
+        console.verbatim(console.render(summary));
+    }
+
+    /** Reports an error. With {@code --json}, every file gets a line of output, including one that failed. */
+    private int failed(HistorySource source, String message, int code) {
+        System.err.println("sunder: " + message);
+        if (json) {
+            System.out.println(JsonNodeFactory.instance
+                    .objectNode()
+                    .put("format", "sunder-verdict/1")
+                    .put("verdict", "error")
+                    .put("history", source.name())
+                    .put("error", message));
+        }
+        return code;
+    }
+
+    private int follow(Path file, String name) throws InterruptedException {
+        Console console = StandardOutput.console().withVerbosity(verbosity.level());
+        Interruption stop = new Interruption();
+        try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            Verdict verdict = new HistoryFollower(
+                            file,
+                            () -> HistoryCheck.checkInterim(
+                                    HistorySource.of(file).claiming(claim.claim()), maxExamples()),
+                            new HistoryFollower.Limits(interval, idleTimeout, untilComplete),
+                            Clock.system()::nanoTime,
+                            stop::await,
+                            interim -> printInterim(console, interim.verdict()))
+                    .run()
+                    .verdict();
+            print(verdict, name, console);
+            return shutdown.exitWith(ExitCode.of(verdict.outcome()));
+        } catch (HistoryException e) {
+            return failed(HistorySource.of(file), e.getMessage(), ExitCode.USAGE);
+        }
+    }
+
+    /** Shows an intermediate verdict: updated in place on a terminal, otherwise one line per check. */
+    private void printInterim(Console console, Verdict verdict) {
+        if (json) {
+            console.verbatim(verdict.toJson());
+        } else if (StandardOutput.isTerminal()) {
+            console.progress(HistoryFollower.line(verdict));
+        } else {
+            console.print(HistoryFollower.line(verdict));
+        }
+    }
+}

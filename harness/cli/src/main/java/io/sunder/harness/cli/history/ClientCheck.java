@@ -1,0 +1,102 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.ReusableCluster;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.ClientChoice;
+import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.runtime.process.OrphanGuard;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.workloads.adapter.AdapterCheck;
+import io.sunder.workloads.adapter.AdapterCheck.StepResult;
+import io.sunder.workloads.client.Clock;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs the steps of an {@link AdapterCheck} against a healthy cluster, which it starts unless one is given. */
+public final class ClientCheck {
+    private static final String ONE_BROKER =
+            "{name: client-check, brokers: 1, topics: [{name: unused, replication-factor: 1}]}";
+
+    private final Path logs;
+    private final OngoingRuns runs;
+    private final Console console;
+    private Optional<ReusableCluster> started = Optional.empty();
+
+    /** Creates a check that writes the logs of the adapter and the broker to the directory {@code logs}. */
+    public ClientCheck(Path logs, OngoingRuns runs, Console console) {
+        this.logs = logs;
+        this.runs = runs;
+        this.console = console;
+    }
+
+    /**
+     * Runs the steps until one fails, and prints the result of each.
+     *
+     * @param client the command that starts the adapter, or {@code java:VERSION}
+     * @param bootstrap the address of an existing cluster, or empty to start one Kafka broker
+     * @return valid if all implemented steps passed, invalid if one failed, or unknown if the check was stopped
+     * @throws RunException if the adapter cannot be started
+     */
+    public Outcome run(String client, Optional<String> bootstrap) throws InterruptedException {
+        List<String> program = ClientChoice.command(client, console);
+        String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
+        try (OrphanGuard guard = OrphanGuard.start();
+                AdapterCheck check = new AdapterCheck(
+                        guard.guarded(program), logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
+            return runSteps(check);
+        } catch (IllegalArgumentException e) {
+            throw new RunException(String.valueOf(e.getMessage()), e);
+        } finally {
+            started.ifPresent(ReusableCluster::close);
+        }
+    }
+
+    private Outcome runSteps(AdapterCheck check) throws InterruptedException {
+        Set<String> ready = new LinkedHashSet<>();
+        Outcome outcome = Outcome.VALID;
+        for (AdapterCheck.CheckStep step : check.steps()) {
+            console.progressIfSlow("running " + step.claim());
+            StepResult result = check.attempt(step);
+            if (runs.isStopped()) {
+                return Outcome.UNKNOWN;
+            }
+            if (result.status() == StepResult.Status.NOT_IMPLEMENTED) {
+                console.print("skipped " + step.claim() + ": not implemented (" + result.detail() + ")");
+                continue;
+            }
+            if (result.status() == StepResult.Status.FAILED) {
+                console.print(Console.Colour.RED.of("FAILED  " + step.claim()));
+                console.print("        " + result.detail());
+                console.print("        see its logs in " + logs + ", and docs/reference/client-protocol.md");
+                ready.remove(step.workload());
+                outcome = Outcome.INVALID;
+                break;
+            }
+            console.print("ok      " + step.claim());
+            ready.add(step.workload());
+        }
+        console.print("ready for " + (ready.isEmpty() ? "no workload" : "the workloads: " + String.join(", ", ready)));
+        return outcome;
+    }
+
+    private String broker() {
+        if (started.isEmpty()) {
+            console.progress("starting a Kafka broker");
+            started = Optional.of(new ReusableCluster(
+                    ScheduleFile.replaySettings(
+                            Map.of(), ScenarioFile.parse("client check", ONE_BROKER), ONE_BROKER, logs),
+                    runs,
+                    RunDirectory.create(logs, "cluster", Instant.now())));
+        }
+        return started.get().bootstrapServers();
+    }
+}

@@ -1,0 +1,148 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.explain.Explainer;
+import io.sunder.histories.explain.Explainer.NoSuchRecordException;
+import io.sunder.histories.explain.Explainer.Query;
+import io.sunder.histories.explain.Explanation;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder explain}: prints the events and messages that concern one anomaly or record. */
+@Command(
+        name = "explain",
+        subcommands = {DumpCommand.class, SliceCommand.class},
+        description = {
+            "Shows the events and messages behind an anomaly or a record.",
+            "By default it explains the first violation, or else the allowed loss. It lists the events of the record with the faults and elections, and the messages of the protocol trace around the anomaly.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder explain latest",
+            "  sunder explain latest --anomaly monotonic-reads",
+            "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
+            "  sunder explain latest --message 5210 --messages 40",
+            "  sunder explain latest --partition orders-0 --offset 1009",
+            "  sunder explain history.jsonl --value 317",
+            "  sunder explain history.jsonl --event 4711 --json",
+            "",
+            "Exit code: 0 for any verdict; 254 if there is no such anomaly or record, or the file is unreadable."
+        })
+public final class ExplainCommand implements Callable<Integer> {
+    private static final int MAX_MESSAGES = 100_000;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HISTORY",
+            description =
+                    "A history file, or a run (default: latest). An anomaly in its place means: latest --anomaly ANOMALY.")
+    private String history = "latest";
+
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Option(
+            names = "--partition",
+            paramLabel = "PARTITION",
+            description = "A partition, such as orders-0. It may also follow HISTORY without this option.")
+    private Optional<String> partition = Optional.empty();
+
+    @Option(names = "--offset", paramLabel = "N", description = "The record's offset; requires --partition.")
+    private Optional<Long> offset = Optional.empty();
+
+    @Option(
+            names = "--value",
+            paramLabel = "VALUE",
+            description = "The record's value; add --partition if several partitions contain it.")
+    private Optional<String> value = Optional.empty();
+
+    @Option(
+            names = "--event",
+            paramLabel = "N",
+            description = "The index of an event that involves the record, or that a finding about it cites.")
+    private Optional<Long> event = Optional.empty();
+
+    @Option(
+            names = "--anomaly",
+            paramLabel = "ANOMALY[:I]",
+            description = "The first finding of a guarantee or an anomaly, or the I-th; violations come first.")
+    private Optional<String> anomaly = Optional.empty();
+
+    @Option(names = "--message", paramLabel = "N", description = "The sequence number of an entry of the trace.")
+    private Optional<Long> message = Optional.empty();
+
+    @Option(
+            names = "--messages",
+            paramLabel = "N",
+            description = "How many messages to show before the anomaly (default: ${DEFAULT-VALUE}).")
+    private int messages = Explainer.DEFAULT_MESSAGES;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        if (anomaly.isEmpty() && !Files.exists(store.history(history)) && selectsFinding(history)) {
+            anomaly = Optional.of(history);
+            history = "latest";
+        }
+        Query query = UsageException.wrapInvalid(this::query);
+        try {
+            Explanation explanation = Explainer.explain(store.history(history), query, messages);
+            System.out.print(json ? explanation.toJson() + "\n" : explanation.toText());
+            return ExitCode.VALID;
+        } catch (NoSuchRecordException e) {
+            System.err.println("sunder: " + e.getMessage());
+            return ExitCode.USAGE;
+        }
+    }
+
+    private static boolean selectsFinding(String text) {
+        try {
+            SliceCommand.ofKind(text);
+            return true;
+        } catch (UsageException e) {
+            return false;
+        }
+    }
+
+    private Query query() {
+        if (Stream.of(anomaly, offset, value, event, message)
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            throw new UsageException("give at most one of --anomaly, --offset, --value, --event and --message");
+        }
+        if (messages < 0 || messages > MAX_MESSAGES) {
+            throw new UsageException("--messages must be between 0 and " + MAX_MESSAGES + ", found " + messages);
+        }
+        if (message.isPresent()) {
+            return new Query.OfMessage(message.get(), partition);
+        }
+        if (offset.isEmpty() && value.isEmpty() && event.isEmpty()) {
+            return new Query.OfAnomaly(anomaly.map(SliceCommand::ofKind), partition);
+        }
+        if (event.isPresent() && partition.isPresent()) {
+            throw new UsageException("--event cannot be combined with --partition");
+        }
+        if (offset.isPresent() && partition.isEmpty()) {
+            throw new UsageException("--offset needs --partition, since offsets are per partition");
+        }
+        if (event.isPresent()) {
+            return new Query.OfEvent(event.get());
+        }
+        return value.isPresent()
+                ? new Query.OfValue(value.get(), partition)
+                : new Query.AtOffset(partition.get(), offset.get());
+    }
+}

@@ -1,0 +1,110 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.cli.option.Converters.NameValue;
+import io.sunder.harness.cli.option.OutputFile;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.convert.ImportFormats;
+import io.sunder.histories.convert.ImportResult;
+import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.read.HistorySource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code sunder import}: converts the output of another tool to a history. */
+@Command(
+        name = "import",
+        footer = {
+            "",
+            "Examples:",
+            "  sunder import store/latest/history.edn -o history.jsonl.zst",
+            "  sunder import producer.log consumer-1.log consumer-2.log -o history.jsonl --contract acks=1",
+            "  sunder import --acknowledged sent.txt --read-back received.txt -o history.jsonl",
+            "  kcat -C -J -b localhost:9092 -t orders -e | sunder import - -o history.jsonl",
+            "",
+            "Assumptions are reported on standard error, and explained in docs/reference/import-export.md."
+        })
+public final class ImportCommand implements Runnable {
+    @Parameters(paramLabel = "FILE", description = "The files to import; - is standard input.")
+    private List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--acknowledged",
+            paramLabel = "FILE",
+            description = "A file of values that were sent and acknowledged, one per line; may be repeated.")
+    private List<Path> acknowledged = new ArrayList<>();
+
+    @Option(
+            names = "--read-back",
+            paramLabel = "FILE",
+            description =
+                    "A file of all values in the topic, one per line; an acknowledged value that is missing is lost. May be repeated.")
+    private List<Path> readBack = new ArrayList<>();
+
+    @Option(
+            names = "--partial-read-back",
+            paramLabel = "FILE",
+            description = "Like --read-back, for a read that may have stopped early; a missing value gives unknown.")
+    private List<Path> partialReadBack = new ArrayList<>();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            required = true,
+            description = "The history to write: .jsonl, .jsonl.gz or .jsonl.zst; - is standard output.")
+    private Path output = Path.of("-");
+
+    @Option(
+            names = "--contract",
+            paramLabel = "FIELD=VALUE",
+            description = "A guarantee of the target's configuration, such as acks=1, or of one topic, such as"
+                    + " totals:cleanup-policy=compact; may be repeated.")
+    private List<NameValue> contract = new ArrayList<>();
+
+    /** Builds the description, which lists the registered import formats. */
+    @Spec
+    void describe(CommandSpec spec) {
+        List<String> description = new ArrayList<>();
+        description.add("Converts another tool's history or logs to a Sunder history.");
+        description.add("The format is detected from the content. Supported formats:");
+        ImportFormats.ALL.forEach(format -> description.add("  - " + format.description()));
+        description.add("");
+        spec.usageMessage().description(description.toArray(String[]::new));
+    }
+
+    @Override
+    public void run() {
+        List<Path> all = Stream.of(files, acknowledged, readBack, partialReadBack)
+                .flatMap(List::stream)
+                .toList();
+        if (all.isEmpty()) {
+            throw new UsageException("nothing to import; give a FILE, or --acknowledged and --read-back");
+        }
+        if (Collections.frequency(all, OutputFile.STANDARD) > 1) {
+            throw new UsageException("standard input can be read only once");
+        }
+        OutputFile.requireJsonLinesName(output);
+        HistoryImport.Sources sources = new HistoryImport.Sources(
+                sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
+        ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
+        OutputFile.write(output, out -> {
+            ImportResult result = HistoryImport.run(sources, contractFields, out);
+            result.notes().forEach(note -> System.err.println("sunder: note: " + note));
+            System.err.println("sunder: " + result.events() + " events imported");
+        });
+    }
+
+    private static List<HistorySource> sources(List<Path> paths) {
+        return paths.stream().map(StoreOption::source).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package io.sunder.harness.cli.option;
+
+import io.sunder.harness.io.console.Console.Colour;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
+
+/** Exit codes. As in Jepsen, they distinguish a violation by the target from a failure of the harness. */
+public final class ExitCode {
+    public static final int VALID = 0;
+    /**
+     * The contract was violated: 1. A JVM that cannot start also exits with 1, so under the launcher script
+     * Sunder exits with 101, and the script converts only that code to 1.
+     */
+    public static final int INVALID = ScriptGuard.isNeeded() ? 101 : 1;
+
+    public static final int UNKNOWN = 2;
+    /** Invalid arguments or input. */
+    public static final int USAGE = 254;
+    /** The harness itself failed. */
+    public static final int HARNESS = 255;
+
+    private ExitCode() {}
+
+    /** Starts the summary of a command with many runs, given the command's words for the codes 0 and 1. */
+    public static TerminalSummary summary(int code, String valid, String invalid, String description) {
+        if (code == VALID) {
+            return new TerminalSummary(Colour.GREEN, valid, description);
+        }
+        return code == INVALID
+                ? new TerminalSummary(Colour.RED, invalid, description)
+                : new TerminalSummary(Colour.YELLOW, code == UNKNOWN ? "UNKNOWN" : "ERROR", description);
+    }
+
+    public static int of(Outcome outcome) {
+        return switch (outcome) {
+            case VALID -> VALID;
+            case INVALID -> INVALID;
+            case UNKNOWN -> UNKNOWN;
+        };
+    }
+
+    public static int of(TrialResult.Status status) {
+        return switch (status) {
+            case VALID -> VALID;
+            case INVALID -> INVALID;
+            case UNKNOWN -> UNKNOWN;
+            case HARNESS_ERROR -> HARNESS;
+        };
+    }
+
+    public static int of(SunderException error) {
+        return error instanceof UsageException
+                        || error instanceof ScenarioException
+                        || error instanceof HistoryException
+                ? USAGE
+                : HARNESS;
+    }
+
+    /** Returns the more severe code, in the order invalid, usage error, harness error, unknown, valid. */
+    public static int worse(int one, int other) {
+        List<Integer> ascending = List.of(VALID, UNKNOWN, HARNESS, USAGE, INVALID);
+        return ascending.indexOf(one) >= ascending.indexOf(other) ? one : other;
+    }
+}

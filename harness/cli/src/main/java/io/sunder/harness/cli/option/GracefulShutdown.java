@@ -1,0 +1,121 @@
+package io.sunder.harness.cli.option;
+
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.run.plan.Interruption;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Turns Ctrl-C, SIGTERM and SIGHUP into a stop request, and delays the JVM's exit while the runs heal their faults,
+ * check their histories and clean up. The JVM then exits with the command's exit code instead of the signal's.
+ */
+public final class GracefulShutdown implements AutoCloseable {
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 14;
+    private static final long STARTUP_ABORT_TIMEOUT_SECONDS = 3;
+
+    /** A user's fault command may take five minutes to inject and five more to heal. */
+    private static final long CLEANUP_TIMEOUT_MINUTES = 12;
+
+    private final OngoingRuns runs = new OngoingRuns();
+    private final Optional<Interruption> single;
+    private final CountDownLatch done = new CountDownLatch(1);
+    private final AtomicInteger exitCode = new AtomicInteger(ExitCode.UNKNOWN);
+    private final Thread hook = new Thread(this::shutDown, "shutdown");
+
+    private GracefulShutdown(Optional<Interruption> single) {
+        this.single = single;
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /** Creates a shutdown hook for any number of concurrent runs, which are started through {@link #runs}. */
+    public GracefulShutdown() {
+        this(Optional.empty());
+    }
+
+    /** Creates a shutdown hook for a single activity that observes {@code stop}. */
+    public GracefulShutdown(Interruption stop) {
+        this(Optional.of(stop));
+    }
+
+    /** Returns the runs that are stopped on shutdown. */
+    public OngoingRuns runs() {
+        return runs;
+    }
+
+    /** Sets the exit code to use if a signal arrives, and returns it. */
+    public int exitWith(int code) {
+        exitCode.set(code);
+        return code;
+    }
+
+    /** Returns the code that was last given to {@link #exitWith}. */
+    public int exitCode() {
+        return exitCode.get();
+    }
+
+    private void shutDown() {
+        runs.stop();
+        single.ifPresent(Interruption::request);
+        boolean starting = single.filter(Interruption::isStarting).isPresent();
+        if (starting) {
+            single.ifPresent(Interruption::force);
+        }
+        try {
+            if (!done.await(starting ? STARTUP_ABORT_TIMEOUT_SECONDS : SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    && !awaitCleanUp()) {
+                runs.force();
+                single.ifPresent(stop -> forceStop(stop, starting));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        System.out.flush();
+        Runtime.getRuntime().halt(exitCode.get());
+    }
+
+    /** Waits for cleanup on an existing cluster, which a kill would not heal. Returns whether the command ended. */
+    private boolean awaitCleanUp() throws InterruptedException {
+        if (!isCleanupRequired()) {
+            return false;
+        }
+        System.err.println("sunder: still healing and cleaning up, for at most " + CLEANUP_TIMEOUT_MINUTES
+                + " min; if you kill it now, run the faults' heal commands and delete the run's topics by hand");
+        for (long waited = 0;
+                waited < TimeUnit.MINUTES.toSeconds(CLEANUP_TIMEOUT_MINUTES) && isCleanupRequired();
+                waited++) {
+            if (done.await(1, TimeUnit.SECONDS)) {
+                return true;
+            }
+        }
+        return done.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private boolean isCleanupRequired() {
+        return runs.isCleanupRequired()
+                || single.filter(Interruption::isCleanupRequired).isPresent();
+    }
+
+    private static void forceStop(Interruption stop, boolean starting) {
+        try {
+            stop.force();
+        } finally {
+            if (!starting) {
+                System.err.println("sunder: graceful shutdown timed out");
+                Runtime.getRuntime().halt(ExitCode.HARNESS);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        done.countDown();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The JVM is already shutting down, and the hook is waiting for this command.
+            return;
+        }
+    }
+}

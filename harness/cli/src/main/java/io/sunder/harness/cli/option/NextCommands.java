@@ -1,0 +1,70 @@
+package io.sunder.harness.cli.option;
+
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.NextCommand;
+import io.sunder.harness.run.directory.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Suggests the commands that follow a verdict, in a form that can be copied into the user's shell. */
+public final class NextCommands {
+    /** Commands with a longer name take two rows each, which a violation needs for its description. */
+    private static final int MAX_SHORT_NAME = 40;
+
+    private NextCommands() {}
+
+    /** Adds the report of a run, and the commands that examine it. */
+    public static void addForRun(TerminalSummary summary, RunDirectory run, boolean explainable) {
+        if (Files.exists(run.report())) {
+            summary.addPath("report", relative(run.report()));
+        }
+        add(summary, name(run), explainable);
+    }
+
+    /** Adds the commands that examine a run or a history file, given its name as a shell word. */
+    public static void add(TerminalSummary summary, String name, boolean explainable) {
+        summary.addNext(command("report open " + name), "the HTML report");
+        if (explainable) {
+            summary.addNext(command(NextCommand.EXPLAIN.arguments(name)), NextCommand.EXPLAIN.why());
+        }
+        if (!explainable || name.length() <= MAX_SHORT_NAME) {
+            summary.addNext(command(NextCommand.DETAILS.arguments(name)), NextCommand.DETAILS.why());
+        }
+    }
+
+    /** Returns a command line. It starts with {@code ./} in the directory of the launcher. */
+    public static String command(String arguments) {
+        Path launcher = Path.of(System.getProperty("sunder.home", "/"), "sunder");
+        return (isSameFile(Path.of("sunder"), launcher) ? "./sunder " : "sunder ") + arguments;
+    }
+
+    /** Returns the shortest name of a run, as a shell word. */
+    public static String name(RunDirectory run) {
+        boolean latest = RunDirectory.named("latest", new StoreOption().directory)
+                .limit(1)
+                .anyMatch(found -> isSameFile(found.path(), run.path()));
+        return latest ? "latest" : word(run.path());
+    }
+
+    /** Returns a path as a shell word that is not mistaken for an option. */
+    public static String word(Path path) {
+        String text = relative(path).toString();
+        return HtmlTemplates.shellQuote(text.startsWith("-") ? "./" + text : text);
+    }
+
+    /** Returns a path relative to the working directory, if it lies below that. */
+    public static Path relative(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        return path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path;
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false; // one of them does not exist
+        }
+    }
+}

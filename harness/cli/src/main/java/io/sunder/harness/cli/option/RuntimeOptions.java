@@ -1,0 +1,68 @@
+package io.sunder.harness.cli.option;
+
+import io.sunder.harness.cli.option.Converters.NameValue;
+import io.sunder.harness.run.plan.LinkEngine;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.search.trial.UsageException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that select how a cluster is started. */
+public final class RuntimeOptions {
+    @Option(
+            names = "--runtime",
+            paramLabel = "RUNTIME",
+            description = "Where nodes run: process (local processes), docker (containers), auto (containers if"
+                    + " Docker is reachable and has the images, otherwise processes), or simulation (one JVM in virtual"
+                    + " time, which a seed replays exactly; needs a JDK 25). Default: process; for hunt, simulation if it is"
+                    + " possible; for replay and shrink, as in the run.")
+    private Optional<RuntimeKind> runtime = Optional.empty();
+
+    @Option(
+            names = "--toxiproxy",
+            paramLabel = "PATH|HOST:PORT|embedded|container",
+            description =
+                    "What injects the faults on bytes: a toxiproxy-server executable, a Toxiproxy that is running on"
+                            + " this machine, Sunder's own engine, or Toxiproxy's image. Default: embedded; in containers, container"
+                            + " if its image can be had.")
+    private Optional<LinkEngine> engine = Optional.empty();
+
+    @Option(
+            names = "--image",
+            paramLabel = "KIND=IMAGE",
+            description =
+                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
+                            + " published images, or those built by 'sunder setup images'.")
+    private List<NameValue> images = new ArrayList<>();
+
+    @Option(
+            names = "--ready-timeout",
+            paramLabel = "TIME",
+            description = "How long a cluster or an application may take to start (default: 60s; for hunt, 2m).")
+    private Optional<Duration> readyTimeout = Optional.empty();
+
+    /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */
+    public RuntimeChoice choice() {
+        Map<String, String> named = NameValue.map(images);
+        var unused = UsageException.wrapInvalid(() -> ImageSettings.of(named, Map.of(), Map.of()));
+        engine.ifPresent(chosen -> runtime.ifPresent(chosen::requireFits));
+        return new RuntimeChoice(runtime, engine, named, readyTimeout);
+    }
+
+    public RuntimeKind kind() {
+        return choice().kind();
+    }
+
+    public RunSettings settings(Scenario scenario, String text, Path store) {
+        return choice().settings(scenario, text, store, RunSettings.DEFAULT_READY_TIMEOUT);
+    }
+}

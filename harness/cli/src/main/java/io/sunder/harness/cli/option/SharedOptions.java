@@ -1,0 +1,128 @@
+package io.sunder.harness.cli.option;
+
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.diagnosis.baseline.BaselineFile;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.search.trial.Reference;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.Claim;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Mixins for the options that several commands have. See also {@link StoreOption} and {@link RunOptions}. */
+public final class SharedOptions {
+    private SharedOptions() {}
+
+    /** The option {@code --jobs}. */
+    public static final class Jobs {
+        @Option(
+                names = "--jobs",
+                paramLabel = "N",
+                description = "Number of parallel runs (default: ${DEFAULT-VALUE}; in simulation, one for each core).")
+        private int count;
+
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec command = CommandSpec.create();
+
+        public Jobs(int defaultCount) {
+            count = defaultCount;
+        }
+
+        /** Returns the number of jobs, or throws a usage error if it is not positive. */
+        public int count() {
+            return UsageException.requireAtLeast(1, "--jobs", count);
+        }
+
+        /** Like {@link #count()}, but the default depends on the runtime. */
+        public int count(RuntimeKind runtime) {
+            return runtime == RuntimeKind.SIMULATION ? countOr(SimulatedRun.parallelism()) : count();
+        }
+
+        /** Like {@link #count()}, but with another default. */
+        public int countOr(int defaultCount) {
+            return command.commandLine().getParseResult().hasMatchedOption("--jobs") ? count() : defaultCount;
+        }
+    }
+
+    /** The option {@code --scratch}. */
+    public static final class Scratch {
+        @Option(
+                names = "--scratch",
+                paramLabel = "DIR",
+                description = "The directory for temporary files (default: the system's).")
+        public Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    public static final class Compare {
+        @Option(names = "--compare", paramLabel = "DIR", description = "Compare with the campaign in this directory.")
+        public Optional<Path> directory = Optional.empty();
+    }
+
+    public static final class BaselineOption {
+        @Option(
+                names = "--baseline",
+                paramLabel = "FILE|kafka|none",
+                description =
+                        "Known findings, which are listed but do not fail the command: a file, or the bugs of Kafka's releases"
+                                + " (default: " + BaselineFile.DEFAULT_NAME + " if it exists, otherwise none).")
+        private Optional<String> source = Optional.empty();
+
+        public Baseline read() {
+            String name = source.orElse(
+                    Files.exists(Path.of(BaselineFile.DEFAULT_NAME)) ? BaselineFile.DEFAULT_NAME : "none");
+            return switch (name) {
+                case "none" -> Baseline.NONE;
+                case Baseline.KAFKA -> Baseline.kafka();
+                default -> Baseline.read(Path.of(name));
+            };
+        }
+    }
+
+    public static final class ReferenceOption {
+        @Option(
+                names = "--reference",
+                paramLabel = "BUILD",
+                description = "Run the scenario of each new finding on this target too, such as kafka:4.4.0."
+                        + " A finding that both builds have does not fail the command.")
+        private Optional<String> target = Optional.empty();
+
+        public Optional<Reference> read() {
+            return target.map(Reference::new);
+        }
+    }
+
+    public static final class Fresh {
+        @Option(names = "--fresh", description = "Start again: delete the results and runs in the directory.")
+        public boolean enabled;
+    }
+
+    public static final class Output {
+        @Option(
+                names = {"-o", "--output"},
+                paramLabel = "FILE",
+                description = "The file to write, compressed if it ends in .gz or .zst (default: standard output).")
+        public Path file = OutputFile.STANDARD;
+    }
+
+    /** The option {@code --claim}. */
+    public static final class ClaimOption {
+        @Option(
+                names = "--claim",
+                paramLabel = "CLAIM",
+                split = ",",
+                description = "A guarantee that must hold whatever the settings and faults permit, such as durability,"
+                        + " or a setting that the checks assume, such as acks=all; separated by commas.")
+        private List<String> words = new ArrayList<>();
+
+        public Claim claim() {
+            return UsageException.wrapInvalid(() -> Claim.parse(words));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.sunder.harness.cli.setup;
+
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioSyntax;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder init}: writes a commented scenario, and beside it the JSON Schema that it refers to. */
+@Command(
+        name = "init",
+        description = {
+            "Writes a commented scenario to start from.",
+            "Beside it, it writes a JSON Schema with which editors complete and validate the scenario, also offline.",
+            ""
+        },
+        footer = {"", "Example:", "  sunder init scenarios/leader-killed.yaml"})
+public final class InitCommand implements Runnable {
+    private static final String TEMPLATE = """
+            # Check this file with 'sunder check scenario FILE', and run it with 'sunder run FILE'.
+            name: '%s'
+            about: A follower stops receiving records, and then its leader is killed.
+
+            # The system under test: kafka, kafka:VERSION, target-broker (built in) or a target file.
+            target: kafka
+            brokers: 3
+
+            # Sunder shortens Kafka's timeouts, so that faults take effect within seconds.
+            # 'kafka' keeps Kafka's own; the faults and the time limit must then be longer.
+            defaults: sunder
+
+            # Broker settings.
+            properties:
+              num.replica.fetchers: 1
+
+            topics:
+              - name: orders
+                partitions: 2
+                replication-factor: 3
+                config: {min.insync.replicas: 2}
+
+            # The clients. 'sunder list workloads' shows the other workloads, such as txn and group.
+            # The workload 'application' tests your own Kafka application.
+            workload:
+              name: log
+              rate: 200
+              producer: {acks: all}
+
+            # The workload ends shortly after the last fault, and at the latest at the time limit.
+            time-limit: 1m30s
+            after-last-heal: 5s
+
+            # Each fault has a trigger (at, after or when), a kind, and a duration. 'sunder list faults' shows all kinds.
+            # Prefer roles such as leader(orders-0) to broker ids, and events to times.
+            faults:
+              # A follower connects to its leader, so the records travel in the responses.
+              - when: {acked: 200}
+                blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}
+                for: 8s
+
+              - when: {isr-shrunk: orders-0}
+                kill: leader(orders-0)
+                restart-after: 4s
+
+            # To add random faults, which are drawn from the seed:
+            # nemesis: {kinds: [kill, pause, link], interval: 5s}
+            """;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The new file (default: ${DEFAULT-VALUE}).")
+    private Path file = Path.of("my-scenario.yaml");
+
+    @Override
+    public void run() {
+        if (!file.toString().matches(".*\\.ya?ml")) {
+            throw new UsageException("the name of a file that ends in .yaml was expected, not '" + file + "'");
+        }
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new UsageException(file + " already exists; name a new file");
+        }
+        try {
+            Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        } catch (IOException e) {
+            throw new UsageException("cannot create the directory of " + file + ": " + IoReason.of(e));
+        }
+        String modeline = SchemasCommand.MODELINE + SchemasCommand.SCENARIO + "\n";
+        SchemasCommand.write(file, modeline + TEMPLATE.formatted(name()));
+        SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
+        System.out.println("next: sunder run " + file);
+    }
+
+    /** Returns the name of the file if a scenario may have it. */
+    private String name() {
+        String name = String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
+        return ScenarioFile.isValidName(name) ? name : "my-scenario";
+    }
+}

@@ -1,0 +1,212 @@
+package io.sunder.harness.cli.setup;
+
+import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.runtime.container.DockerDaemon;
+import io.sunder.harness.runtime.container.ImageFinder;
+import io.sunder.harness.runtime.container.ImageRequest;
+import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.container.Images;
+import io.sunder.histories.history.IoReason;
+import io.sunder.simulator.SimulatorJdk;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A requirement that runs have of this machine, with the result of checking it.
+ *
+ * @param subject the requirement, in one or two words
+ * @param description what was found and, if something is missing, how to fix it
+ */
+public record Prerequisite(Grade grade, String subject, String description) {
+    private static final long GIB = 1L << 30;
+    private static final long MIN_DISK_BYTES = 2 * GIB;
+    private static final long MIN_MEMORY_BYTES = 3 * GIB;
+    private static final int MIN_JAVA_VERSION = 17;
+
+    /** Whether a requirement is met. */
+    public enum Grade {
+        OK,
+        /** Not met, but runs are possible without it. */
+        OPTIONAL,
+        /** Not met, and runs are impossible without it. */
+        MISSING
+    }
+
+    /** Checks all requirements, the most important first. */
+    public static List<Prerequisite> checkAll(Path store) {
+        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), loopback(), connections()));
+        all.add(command("maven", List.of("mvn", "-version"), "needed to build Sunder", Grade.OPTIONAL));
+        all.add(command("kill", List.of("/bin/sh", "-c", "command -v kill"), "needed to pause nodes", Grade.MISSING));
+        all.add(simulatorJdk());
+        all.addAll(docker());
+        String use = "optional, since Sunder has an embedded link engine";
+        all.add(command("toxiproxy", List.of("toxiproxy-server", "-version"), use, Grade.OPTIONAL));
+        return all;
+    }
+
+    private static Prerequisite java() {
+        String details =
+                System.getProperty("java.vm.name") + " " + Runtime.version() + " in " + System.getProperty("java.home");
+        return Runtime.version().feature() >= MIN_JAVA_VERSION
+                ? ok("java", details)
+                : missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
+    }
+
+    private static Prerequisite simulatorJdk() {
+        return SimulatorJdk.find()
+                .map(jdk -> ok(
+                        "simulation",
+                        "JDK " + jdk.version() + " in " + jdk.home() + "; --runtime simulation can use it"))
+                .orElseGet(
+                        () -> optional("simulation", "needed only for --runtime simulation: " + SimulatorJdk.advice()));
+    }
+
+    private static Prerequisite memory() {
+        int cpus = Runtime.getRuntime().availableProcessors();
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
+            long total = system.getTotalMemorySize();
+            String details = String.format(Locale.ROOT, "%d CPUs, %.1f GiB of memory", cpus, (double) total / GIB);
+            return total >= MIN_MEMORY_BYTES
+                    ? ok("machine", details)
+                    : optional("machine", details + "; three brokers and the harness need about 3 GiB");
+        }
+        return ok("machine", cpus + " CPUs");
+    }
+
+    private static Prerequisite disk(Path store) {
+        Path existing = store.toAbsolutePath().normalize();
+        while (existing.getParent() != null && !Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        if (!Files.isWritable(existing)) {
+            return missing("store", existing + " is not writable; choose another directory with --store");
+        }
+        try {
+            long free = Files.getFileStore(existing).getUsableSpace();
+            String details = String.format(Locale.ROOT, "%s, %.1f GiB free", existing, (double) free / GIB);
+            return free >= MIN_DISK_BYTES ? ok("store", details) : missing("store", details + "; a run needs 2 GiB");
+        } catch (IOException e) {
+            return missing("store", existing + ": " + IoReason.of(e));
+        }
+    }
+
+    /** A cluster needs many loopback addresses. Linux has all of 127/8, other systems only 127.0.0.1. */
+    private static Prerequisite loopback() {
+        for (String address : List.of("127.0.0.1", "127.77.1.2")) {
+            try {
+                new ServerSocket(0, 1, InetAddress.getByName(address)).close();
+            } catch (IOException e) {
+                String problem = address + " cannot be bound (" + IoReason.of(e) + ")";
+                return missing("loopback", problem + "; local clusters need all of 127.0.0.0/8, as on Linux");
+            }
+        }
+        return ok("loopback", "any address of 127.0.0.0/8 can be bound");
+    }
+
+    private static Prerequisite connections() {
+        String use = "to detect connections that bypass the link mesh";
+        return Files.isReadable(Path.of("/proc/net/tcp"))
+                ? ok("connections", "/proc/net/tcp is available " + use)
+                : command("connections", List.of("lsof", "-v"), "needed " + use, Grade.MISSING);
+    }
+
+    private static Prerequisite command(String subject, List<String> command, String use, Grade gradeIfAbsent) {
+        return firstOutputLine(command)
+                .map(line -> ok(subject, line))
+                .orElseGet(() ->
+                        new Prerequisite(gradeIfAbsent, subject, "'" + command.get(0) + "' is not available; " + use));
+    }
+
+    private static Optional<String> firstOutputLine(List<String> command) {
+        try {
+            Process process =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            process.getOutputStream().close();
+            if (!process.waitFor(10, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+                return Optional.empty();
+            }
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return process.exitValue() == 0
+                    ? output.lines().findFirst().map(line -> line.replaceAll("\u001b\\[[0-9;]*m", ""))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /** Checks the requirements of {@code --runtime docker}, which runs on local processes do not need. */
+    private static List<Prerequisite> docker() {
+        try {
+            return docker(DockerDaemon.connect(), ImageSettings.of(System.getenv()));
+        } catch (ClusterException e) {
+            return List.of(optional("docker", reason(e)));
+        }
+    }
+
+    /** Checks the images of a daemon that is reachable. */
+    public static List<Prerequisite> docker(DockerDaemon daemon, ImageSettings settings) {
+        ImageFinder finder = ImageFinder.withoutPulling(daemon);
+        List<Prerequisite> requirements = new ArrayList<>();
+        requirements.add(ok("docker", daemon.version() + " is reachable; --runtime docker can use it"));
+        Prerequisite kafka = images(finder, settings, "images", "kafka");
+        requirements.add(kafka);
+        // The built-in broker can use Kafka's image, so both may lack the same one.
+        Prerequisite builtIn = images(finder, settings, "broker image", "target-broker");
+        if (!builtIn.description.equals(kafka.description)) {
+            requirements.add(builtIn);
+        }
+        requirements.add(finder.presentToxiproxy(settings)
+                .map(image -> ok("proxy image", image))
+                .orElseGet(() -> optional(
+                        "proxy image",
+                        "the image " + settings.toxiproxy().orElse(Images.TOXIPROXY)
+                                + " is not present; --toxiproxy container"
+                                + " pulls it, and 'sunder setup images --toxiproxy PATH' builds one")));
+        return requirements;
+    }
+
+    private static Prerequisite images(ImageFinder finder, ImageSettings settings, String name, String target) {
+        try {
+            return ok(
+                    name,
+                    finder.find(ImageRequest.of(JvmTarget.parse(target), settings), note -> {})
+                            .describe());
+        } catch (ClusterException e) {
+            return optional(
+                    name,
+                    reason(e) + "; --runtime docker pulls what is missing, and 'sunder setup images' builds images"
+                            + " without a registry");
+        }
+    }
+
+    private static String reason(ClusterException e) {
+        return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    }
+
+    private static Prerequisite ok(String subject, String details) {
+        return new Prerequisite(Grade.OK, subject, details);
+    }
+
+    private static Prerequisite optional(String subject, String details) {
+        return new Prerequisite(Grade.OPTIONAL, subject, details);
+    }
+
+    private static Prerequisite missing(String subject, String details) {
+        return new Prerequisite(Grade.MISSING, subject, details);
+    }
+}

@@ -1,0 +1,58 @@
+package io.sunder.harness.search.hunt;
+
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.search.campaign.ShardFile;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.simulator.SimulatorJdk;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Chooses the runtime of a hunt for which the user has named none. */
+public final class DefaultRuntime {
+    private DefaultRuntime() {}
+
+    /**
+     * Returns the settings for simulation if it is possible. Otherwise returns those for processes, and prints why, unless
+     * the workload is an application, which is simulated only on request.
+     *
+     * @param settings returns the hunt's settings for a runtime
+     * @throws UsageException if the hunt cannot run on processes either
+     */
+    public static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, Console console) {
+        return choose(settings, SimulatorJdk.find().isPresent(), console);
+    }
+
+    static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, boolean hasJdk, Console console) {
+        HuntSettings simulated = settings.apply(RuntimeKind.SIMULATION);
+        if (simulated.base().filter(base -> base.instances() > 0).isPresent()) {
+            return settings.apply(RuntimeKind.PROCESS);
+        }
+        Optional<String> obstacle = obstacle(simulated, hasJdk);
+        if (obstacle.isEmpty()) {
+            return simulated;
+        }
+        HuntSettings real = settings.apply(RuntimeKind.PROCESS);
+        var unused = Episodes.of(real);
+        console.result("note       hunting on processes, which is slower than simulation and does not replay exactly: "
+                + obstacle.get());
+        return real;
+    }
+
+    private static Optional<String> obstacle(HuntSettings simulated, boolean hasJdk) {
+        boolean resumesOnProcesses = ShardFile.read(simulated.directory())
+                .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
+                .filter(description -> !description.contains(HuntSettings.SIMULATED))
+                .isPresent();
+        if (resumesOnProcesses) {
+            return Optional.of("the hunt in " + simulated.directory() + " was started on processes");
+        }
+        try {
+            var unused = Episodes.of(simulated);
+        } catch (ScenarioException | UsageException e) {
+            return Optional.of("the target, a feature or a fault cannot be simulated");
+        }
+        return hasJdk ? Optional.empty() : Optional.of(SimulatorJdk.advice());
+    }
+}

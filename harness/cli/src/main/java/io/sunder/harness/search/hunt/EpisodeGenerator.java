@@ -1,0 +1,344 @@
+package io.sunder.harness.search.hunt;
+
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.Condition;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.random.EventTemplates;
+import io.sunder.harness.fault.random.FaultChain;
+import io.sunder.harness.fault.random.FaultDraw;
+import io.sunder.harness.fault.random.FaultTemplate;
+import io.sunder.harness.fault.random.FaultTemplates;
+import io.sunder.harness.fault.random.Precondition;
+import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.run.Adaptation;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.harness.search.campaign.WorkShard;
+import io.sunder.harness.search.hunt.EpisodePlan.PlannedFault;
+import io.sunder.harness.search.hunt.feature.EpisodeBuilder;
+import io.sunder.harness.search.hunt.feature.FeatureSampler;
+import io.sunder.harness.search.hunt.feature.FeatureSet;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.workloads.client.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Draws the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short faults, and
+ * background faults that last for the whole episode. Thread-safe.
+ */
+final class EpisodeGenerator implements Episodes {
+    static final int MAX_FAULTS = 12;
+    static final String DEFAULT_TOPIC = "orders";
+    static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
+
+    /** The faults of a plan at normal pace start before this time. */
+    private static final int START_WINDOW_MS = EpisodePlan.MAX_START_MS / 2;
+
+    /** The faults of a plan at normal pace end by this time. */
+    private static final int END_MS = EpisodePlan.MAX_END_MS / 2;
+
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(18);
+    private static final Duration RECOVERY = Duration.ofSeconds(45);
+
+    /** Virtual time does not depend on the machine, so this limit only has to exceed the timeouts of the nodes. */
+    private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(15);
+
+    /**
+     * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known leader
+     * (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must occur
+     * within {@link #SIMULATED_RECOVERY}. Other episodes keep Kafka's interval, so that a missed election is found.
+     */
+    private static final Map<String, String> PERIODIC_ELECTIONS =
+            Map.of("leader.imbalance.check.interval.seconds", "5");
+
+    /** Bounds the search for features that can be combined. */
+    private static final int MAX_FEATURE_DRAWS = 20_000;
+
+    /** Bounds the search for required faults that can be combined. */
+    private static final int MAX_PLAN_DRAWS = 200;
+
+    private static final int MAX_TEMPLATES_PER_EPISODE = 6;
+
+    private final HuntSettings settings;
+    private final FeatureSampler sampler;
+    private final Limits limits;
+    private final List<FaultTemplate> builtIn = new ArrayList<>(FaultTemplates.ALL);
+    private final List<CustomFault> customFaults;
+
+    /** Throws {@link UsageException} if a custom fault is invalid, or no episode can have the required features. */
+    EpisodeGenerator(HuntSettings settings) {
+        this.settings = settings;
+        sampler = new FeatureSampler(Target.parse(settings.target()), settings.isSimulated(), settings.features());
+        if (settings.isSimulated()) {
+            builtIn.addAll(FaultTemplates.SIMULATED);
+        }
+        builtIn.removeIf(template -> settings.features().excluded().contains(template.name()));
+        // A simulation follows only its scenario. On processes, the executor ends the episode.
+        limits = settings.isSimulated()
+                ? limits(SIMULATED_RECOVERY).endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
+                : limits(RECOVERY);
+        customFaults = settings.faults().stream().map(CustomFault::new).toList();
+        RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
+        FeatureSet features = firstComplete(() -> sampler.draw(draws));
+        requireRunnable(new EpisodePlan(features, List.of()), settings);
+        if (!settings.features().required().isEmpty()) {
+            draw(1, draws);
+        }
+        for (CustomFault fault : customFaults) {
+            fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
+        }
+    }
+
+    private static Limits limits(Duration recovery) {
+        return new Limits(
+                TIME_LIMIT,
+                Optional.empty(),
+                recovery,
+                10,
+                Duration.ofSeconds(1),
+                Optional.empty(),
+                Limits.DEFAULT_TRACE_MB);
+    }
+
+    /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
+    private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
+        Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
+        if (settings.isSimulated() || scenario.needsSimulation()) {
+            Validation.require(settings.episode(scenario, List.of()));
+        }
+    }
+
+    private List<FaultTemplate> templates(FeatureSet features) {
+        Set<Precondition> properties = sampler.properties(features);
+        return Stream.concat(
+                        builtIn.stream(),
+                        customFaults.stream()
+                                .map(fault -> fault.template(
+                                        topic -> sampler.apply(features, topic).names())))
+                .filter(template -> template.appliesTo(properties))
+                .toList();
+    }
+
+    private Optional<FaultTemplate> template(PlannedFault fault, FeatureSet features) {
+        return templates(features).stream()
+                .filter(template -> template.name().equals(fault.template()))
+                .findFirst();
+    }
+
+    private FaultChain chain(PlannedFault fault, FeatureSet features, String topic) {
+        Set<Precondition> properties = sampler.properties(features);
+        FaultDraw draw = new FaultDraw(topic, properties, Clock.system().random(fault.seed(), 0));
+        FaultTemplate template = template(fault, features).orElseThrow();
+        FaultChain chain = template.chain().apply(draw);
+        return properties.contains(Precondition.EVENT_TRIGGERS) && template.backgroundPercent() == 0
+                ? EventTemplates.maybeAtEvent(chain, draw, properties)
+                : chain;
+    }
+
+    /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
+    private FeatureSet drawFeatures(int episode, RandomDraws draws) {
+        if (settings.runtime() != RuntimeKind.PROCESS) {
+            return firstComplete(() -> sampler.draw(draws));
+        }
+        int shards = settings.shard().map(WorkShard::count).orElse(1);
+        int block = (episode - 1) / (ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER * settings.jobs() * shards);
+        RandomDraws ofBlock = new RandomDraws(Clock.system().random(settings.seed(), -1 - block));
+        FeatureSet first = firstComplete(() -> sampler.draw(ofBlock));
+        return firstComplete(() -> sampler.drawOnClusterOf(first, draws));
+    }
+
+    private FeatureSet firstComplete(Supplier<Optional<FeatureSet>> candidates) {
+        return Stream.generate(candidates)
+                .limit(MAX_FEATURE_DRAWS)
+                .flatMap(Optional::stream)
+                .filter(this::isComplete)
+                .findFirst()
+                .orElseThrow(() -> new UsageException("no episode on " + settings.target()
+                        + (settings.isSimulated() ? " in simulation" : " on real nodes")
+                        + " satisfies --with and --without; the target or the runtime may lack a feature, or two"
+                        + " features may exclude each other"));
+    }
+
+    /** Returns whether the features allow a short fault, and everything that the user has required. */
+    private boolean isComplete(FeatureSet features) {
+        List<FaultTemplate> templates = templates(features);
+        Set<String> names = new HashSet<>(features.names());
+        templates.forEach(template -> names.add(template.name()));
+        return names.containsAll(settings.features().required())
+                && templates.stream().anyMatch(template -> template.huntWeight() > 0);
+    }
+
+    /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
+    @Override
+    public EpisodePlan draw(int episode, RandomDraws draws) {
+        return Stream.generate(() -> drawCandidate(episode, draws))
+                .limit(MAX_PLAN_DRAWS)
+                .filter(this::hasRequiredTemplates)
+                .findFirst()
+                .orElseThrow(
+                        () -> new UsageException("no episode can have all fault templates of --with: a loss of data is"
+                                + " never combined with another crash, and only one chain can end an episode"));
+    }
+
+    private boolean hasRequiredTemplates(EpisodePlan plan) {
+        Set<String> names = new HashSet<>(plan.features().names());
+        plan.faults().forEach(fault -> names.add(fault.template()));
+        return names.containsAll(settings.features().required());
+    }
+
+    private EpisodePlan drawCandidate(int episode, RandomDraws draws) {
+        FeatureSet features = drawFeatures(episode, draws);
+        // Some plans take twice as long, so that a fault can hit a node that was restarted. A group or a transaction
+        // takes fewer steps per second than replication, at a lower cost.
+        boolean coordinated = sampler.properties(features).contains(Precondition.COORDINATED);
+        int slowdown = draws.happens(coordinated ? 0.5 : 0.2) ? 2 : 1;
+        List<FaultTemplate> templates = templates(features);
+        // Background faults disturb the steps of a chain. Some plans keep only those that their features almost
+        // require.
+        int exponent = draws.happens(0.3) ? 4 : 1;
+        List<PlannedFault> faults = new ArrayList<>();
+        for (FaultTemplate template : templates) {
+            if (isRequired(template)) {
+                faults.add(0, drawFault(template, slowdown, draws));
+            } else if (draws.happens(Math.pow(template.backgroundPercent() / 100.0, exponent))) {
+                faults.add(drawFault(template, slowdown, draws));
+            }
+        }
+        // A few templates supply all short faults, so that some episodes have one kind of fault several times.
+        List<FaultTemplate> subset = Stream.generate(() -> draws.weighted(templates, FaultTemplate::huntWeight))
+                .limit(draws.generator().nextInt(MAX_TEMPLATES_PER_EPISODE) + 1L)
+                .toList();
+        int count = draws.oneOf(1, 2, 3, 4);
+        for (int i = 0; i < count; i++) {
+            faults.add(drawFault(subset.get(i % subset.size()), slowdown, draws));
+        }
+        return safePlan(features, faults);
+    }
+
+    private boolean isRequired(FaultTemplate template) {
+        return settings.features().required().contains(template.name());
+    }
+
+    private static PlannedFault drawFault(FaultTemplate template, int slowdown, RandomDraws draws) {
+        RandomGenerator random = draws.generator();
+        if (template.backgroundPercent() > 0) {
+            return new PlannedFault(0, slowdown * END_MS, template.name(), random.nextLong());
+        }
+        int startMs = Math.min(random.nextInt(START_WINDOW_MS), random.nextInt(START_WINDOW_MS));
+        int durationMs = Math.min(random.nextInt(300, 3_000), END_MS - startMs);
+        return new PlannedFault(slowdown * startMs, slowdown * durationMs, template.name(), random.nextLong());
+    }
+
+    /** Returns a plan of the faults that may be combined, preferring earlier candidates. */
+    private EpisodePlan safePlan(FeatureSet features, List<PlannedFault> candidates) {
+        List<PlannedFault> faults = new ArrayList<>();
+        for (PlannedFault fault : candidates) {
+            if (faults.size() < MAX_FAULTS && faults.stream().noneMatch(other -> conflict(fault, other, features))) {
+                faults.add(fault);
+            }
+        }
+        return new EpisodePlan(features, faults);
+    }
+
+    /**
+     * Rejects a disk fault with any other broker crash: the controller trusts no replica that crashed, and if none is
+     * left, it elects the last leader even if that leader lost data (KIP-966). Every hunt would report that. Also rejects
+     * two chains that end an episode: they would start together, and each needs an otherwise healthy cluster.
+     */
+    private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
+        FaultChain first = chain(a, features, DEFAULT_TOPIC);
+        FaultChain second = chain(b, features, DEFAULT_TOPIC);
+        List<Fault> ofSecond = faults(second, features);
+        return (first.isLast() && second.isLast())
+                || faults(first, features).stream()
+                        .anyMatch(one -> ofSecond.stream().anyMatch(other -> conflict(List.of(one, other))));
+    }
+
+    /** On combined nodes, a fault on a controller also hits a broker. */
+    private List<Fault> faults(FaultChain chain, FeatureSet features) {
+        boolean combined = sampler.properties(features).contains(Precondition.COMBINED);
+        Selector anyBroker = new Selector.ByClusterRole(Selector.ClusterRole.ANY);
+        return chain.faults().stream()
+                .map(fault -> fault.mapSelectors(nodes -> combined && nodes.isController() ? anyBroker : nodes))
+                .toList();
+    }
+
+    private static boolean conflict(List<Fault> both) {
+        return both.stream().allMatch(EpisodeGenerator::crashesBroker)
+                && both.stream().anyMatch(EpisodeGenerator::losesData);
+    }
+
+    private static boolean losesData(Fault fault) {
+        return fault.declaration().effects().include(Effect.DATA_LOSS, Effect.CORRUPTION);
+    }
+
+    private static boolean crashesBroker(Fault fault) {
+        PossibleEffects effects = fault.declaration().effects();
+        return effects.include(Effect.CRASH)
+                && effects.details(PossibleEffects.Unreachable.class)
+                        .anyMatch(down -> !down.nodes().isController());
+    }
+
+    /**
+     * Builds the scenario of a plan, adapted to the target. Its faults wait for the first acknowledgements, so that
+     * {@code sunder run} can also run it on a cold cluster.
+     *
+     * @throws ScenarioException if the target supports none of the faults
+     */
+    @Override
+    public Scenario scenario(EpisodePlan plan, String topic, long seed) {
+        List<FaultSpec> faults = schedule(plan, topic);
+        // Episodes on processes share their cluster.
+        boolean electsPeriodically = settings.isSimulated()
+                && faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
+        EpisodeBuilder episode = sampler.apply(plan.features(), topic);
+        Scenario scenario = new Scenario(
+                Hunt.NAME,
+                "An episode with the features "
+                        + String.join(", ", plan.features().names()) + ".",
+                settings.target(),
+                episode.cluster()
+                        .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
+                        .overriding(settings.properties()),
+                episode.topics(),
+                episode.workload(),
+                limits,
+                seed,
+                Claim.NONE,
+                faults,
+                Optional.empty(),
+                ExpectedVerdict.VALID);
+        return Adaptation.of(scenario, change -> {});
+    }
+
+    private List<FaultSpec> schedule(EpisodePlan plan, String topic) {
+        List<FaultSpec> specs = new ArrayList<>();
+        for (int i = 0; i < plan.faults().size(); i++) {
+            PlannedFault planned = plan.faults().get(i);
+            Duration delay = Duration.ofMillis(planned.startMs());
+            Anchor.On start = new Anchor.On(new Condition.Acked(12), Duration.ZERO, delay, TIME_LIMIT);
+            var slot = new FaultChain.Slot("f" + (i + 1), start, Duration.ofMillis(planned.durationMs()));
+            specs.addAll(chain(planned, plan.features(), topic).schedule(slot));
+        }
+        return specs;
+    }
+}

@@ -1,0 +1,32 @@
+package io.sunder.harness.search.hunt;
+
+import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.search.trial.UsageException;
+
+/** The source of a hunt's episodes: random features, or the user's scenario. Thread-safe. */
+sealed interface Episodes permits EpisodeGenerator, ScenarioEpisodes {
+    /** Throws {@link UsageException} or {@link ScenarioException} if no episode can run with these settings. */
+    static Episodes of(HuntSettings settings) {
+        return settings.base()
+                .<Episodes>map(base -> new ScenarioEpisodes(base, settings))
+                .orElseGet(() -> new EpisodeGenerator(settings));
+    }
+
+    /** Draws the plan of the episode with this number. */
+    EpisodePlan draw(int episode, RandomDraws draws);
+
+    /**
+     * Builds the scenario of a plan.
+     *
+     * @param topic a name that is new on the cluster, for an episode that has no topics of its own
+     * @throws ScenarioException if the target supports none of the faults
+     */
+    Scenario scenario(EpisodePlan plan, String topic, long seed);
+
+    /** Returns an episode's scenario, whose faults the shrinker has reduced, in the form in which it is run. */
+    default Scenario reduced(Scenario candidate) {
+        return candidate;
+    }
+}

@@ -1,0 +1,43 @@
+package io.sunder.harness.search.hunt.feature;
+
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.Target;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.maven.artifact.versioning.ComparableVersion;
+
+/** The registry of the features that hunts draw. */
+public final class Features {
+    /** All features, ordered by scope. If two set the same property, the later one wins. */
+    public static final List<Feature> ALL = Stream.of(
+                    WorkloadFeatures.ALL, // one line for each area
+                    QuorumFeatures.ALL, //
+                    DiskFeatures.ALL, //
+                    ScheduleFeatures.ALL, //
+                    TopicFeatures.ALL, //
+                    TopicChangeFeatures.ALL, //
+                    RecordFeatures.ALL, //
+                    CleanupFeatures.ALL, //
+                    TieringFeatures.ALL, //
+                    MetadataFeatures.ALL, //
+                    ProducerFeatures.ALL, //
+                    AgedStateFeatures.ALL, //
+                    GroupFeatures.ALL, //
+                    ClientUsageFeatures.ALL, //
+                    ConsumerFeatures.ALL)
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(Feature::scope))
+            .toList();
+
+    private Features() {}
+
+    /** Accepts Apache Kafka from the given release on, and builds of it whose version is not known. */
+    static Predicate<Target> kafkaSince(String version) {
+        return target -> target instanceof ApacheKafka
+                && target.expectedVersion()
+                        .map(actual -> new ComparableVersion(actual).compareTo(new ComparableVersion(version)) >= 0)
+                        .orElse(true);
+    }
+}

@@ -1,0 +1,27 @@
+package io.sunder.harness.search.summary;
+
+import io.sunder.harness.search.trial.TrialResult;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BinaryOperator;
+
+/** The outcome of a campaign or hunt, in ascending severity. It passes if its verdicts are the expected ones, which need not be valid. */
+public enum CampaignOutcome {
+    PASSED,
+    UNKNOWN,
+    /** The harness itself failed. */
+    ERROR,
+    FAILED;
+
+    /** Returns the worst outcome of some results. It is at least unknown unless they are complete. */
+    public static CampaignOutcome of(List<TrialResult> results, boolean complete) {
+        return results.stream()
+                .map(result -> switch (result.category()) {
+                    case AS_EXPECTED -> PASSED;
+                    case FAILED -> FAILED;
+                    case UNKNOWN -> UNKNOWN;
+                    case HARNESS_ERROR -> ERROR;
+                })
+                .reduce(complete ? PASSED : UNKNOWN, BinaryOperator.maxBy(Comparator.<CampaignOutcome>naturalOrder()));
+    }
+}

@@ -1,0 +1,202 @@
+package io.sunder.harness.search.summary;
+
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.search.trial.ResultFile;
+import io.sunder.harness.search.trial.RunStore;
+import io.sunder.harness.search.trial.TrialKey;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Category;
+import io.sunder.histories.verdict.Printable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The content of all summaries of a campaign or hunt.
+ *
+ * @param at the time of the report
+ * @param results the results of the plan's cases, as far as they have run
+ * @param files the files of each case's run, as returned by {@link RunStore#files}
+ * @param remarks additional lines for every summary
+ * @param shortfalls the reasons, other than cases that were not run, why the work cannot pass even if no result fails
+ * @param comparison the comparison with an earlier campaign, if one was requested
+ * @param baseline the known findings that were applied to the results
+ */
+public record CampaignReport(
+        Instant at,
+        CampaignPlan plan,
+        List<TrialResult> results,
+        Map<TrialKey, List<String>> files,
+        List<String> remarks,
+        List<String> shortfalls,
+        Optional<Comparison> comparison,
+        Baseline baseline) {
+
+    private static final int MAX_NAMED_CASES = 10;
+
+    public CampaignReport {
+        results = List.copyOf(results);
+        files = Map.copyOf(files);
+        remarks = List.copyOf(remarks);
+        shortfalls = List.copyOf(shortfalls);
+    }
+
+    /** Returns the current report on the results and runs in a campaign's directory. */
+    public static CampaignReport of(CampaignPlan plan, ResultFile file, RunStore runs) {
+        List<TrialResult> results = file.latest(plan.keys());
+        return new CampaignReport(
+                Instant.now(),
+                plan,
+                results,
+                results.stream().collect(Collectors.toMap(TrialResult::key, runs::files)),
+                notShown(file.latest(), Set.copyOf(plan.keys())),
+                List.of(),
+                Optional.empty(),
+                Baseline.NONE);
+    }
+
+    public CampaignReport withPlan(CampaignPlan plan) {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    public CampaignReport withBaseline(Baseline baseline) {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    /** Returns the worst outcome of the results. A case that was not run, or a shortfall, counts as unknown. */
+    public CampaignOutcome outcome() {
+        return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
+    }
+
+    /** Returns what follows the outcome in the first line: the {@link #damage}, and the numbers of runs. */
+    public String headline() {
+        return damage().map(text -> text + "; ").orElse("") + counts();
+    }
+
+    /** Says how many records are lost or undecided, and whether there are allowed duplicates. Such a pass is amber. */
+    public Optional<String> damage() {
+        return new GuaranteeSummary(results).damage();
+    }
+
+    /** Returns a text such as {@code 5 runs: 4 as expected, 1 failed}. */
+    private String counts() {
+        String counts = results.stream()
+                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + " " + entry.getKey().describe())
+                .collect(Collectors.joining(", "));
+        return counts.isEmpty() ? "no results" : results.size() + (results.size() == 1 ? " run: " : " runs: ") + counts;
+    }
+
+    /** Returns the findings as new, known and no longer seen. */
+    public FindingSummary findings() {
+        return FindingSummary.of(
+                results, baseline, comparison.map(Comparison::earlierTickets).orElse(Set.of()));
+    }
+
+    public CampaignReport withRemarks(List<String> remarks) {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+    }
+
+    public CampaignReport withShortfalls(List<String> more) {
+        List<String> all =
+                Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
+        return new CampaignReport(at, plan, results, files, remarks, all, comparison, baseline);
+    }
+
+    /** Returns the remarks, followed by the shortfalls. */
+    public List<String> notes() {
+        return Stream.concat(remarks.stream(), shortfalls.stream().map(reason -> "incomplete: " + reason))
+                .toList();
+    }
+
+    public CampaignReport withComparison(Comparison comparison) {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, Optional.of(comparison), baseline);
+    }
+
+    /**
+     * Returns one line per category for the unexpected results that are not in the plan. Without these lines, rerunning
+     * one seed in a nightly directory would remove the night's other failures from the report.
+     */
+    static List<String> notShown(List<TrialResult> all, Set<TrialKey> shown) {
+        List<String> lines = new ArrayList<>();
+        for (Category category : List.of(Category.FAILED, Category.UNKNOWN, Category.HARNESS_ERROR)) {
+            List<String> cases = all.stream()
+                    .filter(result -> result.category() == category && !shown.contains(result.key()))
+                    .map(result -> result.key().toString())
+                    .toList();
+            if (!cases.isEmpty()) {
+                lines.add("not shown: " + cases.size() + " " + category.describe()
+                        + (cases.size() == 1 ? " case" : " cases") + " of other seeds or scenarios in this directory: "
+                        + cases.stream().limit(MAX_NAMED_CASES).collect(Collectors.joining(", "))
+                        + (cases.size() > MAX_NAMED_CASES ? " and " + (cases.size() - MAX_NAMED_CASES) + " more" : ""));
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the results that did not end as expected, failures first. */
+    public List<TrialResult> unexpected() {
+        return results.stream()
+                .filter(result -> result.category() != Category.AS_EXPECTED)
+                .sorted(Comparator.comparing(TrialResult::category))
+                .toList();
+    }
+
+    /** Describes an unexpected result in plain text: its reason, its details, and how to investigate it. */
+    String describe(TrialResult result) {
+        List<String> lines = new ArrayList<>(List.of("seed " + result.key().seed() + ": " + result.reason()));
+        lines.addAll(result.details());
+        files.getOrDefault(result.key(), List.of()).stream().findFirst().ifPresent(file -> lines.add("see: " + file));
+        lines.add("try again: " + plan.command(result.key()));
+        return Printable.lines(String.join("\n  ", lines), false);
+    }
+
+    /** Returns one line for each combination of broker, client, planted defects and claims that was tested. */
+    public List<String> tested() {
+        return TestedSummary.of(results).programs();
+    }
+
+    /** Returns a table for the terminal, with a heading and one row per scenario. */
+    public String table() {
+        List<ScenarioResults> rows = ScenarioResults.of(results);
+        int width = rows.stream().mapToInt(row -> row.scenario().length()).reduce(8, Math::max);
+        return table("%-" + width + "s  %4s %6s %7s %7s  %-40s %s", List.of(), UnaryOperator.identity());
+    }
+
+    String markdownTable() {
+        return table(
+                "| %s | %s | %s | %s | %s | %s | %s |",
+                List.of("|---|---|---|---|---|---|---|"), name -> name.replace("|", "\\|"));
+    }
+
+    private String table(String format, List<String> rule, UnaryOperator<String> escape) {
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT, format, "scenario", "ok", "failed", "unknown", "harness", "failure rate", "anomalies"));
+        lines.addAll(rule);
+        for (ScenarioResults row : ScenarioResults.of(results)) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    format,
+                    escape.apply(row.scenario()),
+                    row.count(Category.AS_EXPECTED),
+                    row.count(Category.FAILED),
+                    row.count(Category.UNKNOWN),
+                    row.count(Category.HARNESS_ERROR),
+                    row.failures(),
+                    row.anomalies()));
+        }
+        return lines.stream().map(String::stripTrailing).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,14 @@
+package io.sunder.harness.search.trial;
+
+/**
+ * Identifies a trial in a {@link ResultFile}.
+ *
+ * @param scenario the name of the scenario
+ * @param seed the seed of the run; in a hunt, the number of the episode
+ */
+public record TrialKey(String scenario, long seed) {
+    @Override
+    public String toString() {
+        return scenario + " seed " + seed;
+    }
+}

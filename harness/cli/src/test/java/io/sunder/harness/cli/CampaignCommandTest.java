@@ -1,0 +1,110 @@
+package io.sunder.harness.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.search.campaign.Seeds;
+import io.sunder.harness.search.trial.DirectoryLock;
+import io.sunder.harness.search.trial.Results;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class CampaignCommandTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void seedsAreNumbersAndRanges() {
+        assertEquals(List.of(7L), Seeds.parse("7").values());
+        assertEquals(List.of(1L, 2L, 3L, 17L), Seeds.parse("1..3, 17,2").values());
+        for (String wrong : List.of("", "a", "3..1", "1..", "-1", "1..2000000", "1,,2")) {
+            assertThrows(IllegalArgumentException.class, () -> Seeds.parse(wrong), wrong);
+        }
+    }
+
+    @Test
+    void invalidArgumentsAreRejectedBeforeAnythingRuns() {
+        assertEquals(ExitCode.USAGE, Main.execute("campaign"));
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--jobs", "0"));
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--seed", "7"));
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--seeds", "x"));
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "nowhere"));
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--keep-nodes", "-1"));
+        assertEquals(
+                ExitCode.USAGE,
+                Main.execute("campaign", "quickstart", "--compare", folder.toString(), "--folder", folder.toString()));
+    }
+
+    @Test
+    void twoCampaignsDoNotWorkInOneDirectory() {
+        DirectoryLock lock = DirectoryLock.acquire(folder);
+        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--folder", folder.toString()));
+        assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder));
+        lock.close();
+        DirectoryLock.acquire(folder).close();
+    }
+
+    @Test
+    void anUnusableDirectoryIsReportedWithTheReason() throws Exception {
+        Path file = Files.createFile(folder.resolve("file"));
+        RunException error = assertThrows(RunException.class, () -> DirectoryLock.acquire(file));
+        assertEquals(file + " cannot be used: " + IoReason.of((IOException) error.getCause()), error.getMessage());
+    }
+
+    @Test
+    void theCommandThatRepeatsACaseHasTheOptionsSharedWithRun() {
+        CommandLine sunder = Main.commandLine();
+        sunder.parseArgs(
+                "campaign",
+                "quickstart",
+                "--seeds",
+                "1..9",
+                "--jobs",
+                "2",
+                "--debug",
+                "--nemesis=kill,stop",
+                "--property",
+                "a=1",
+                "--property",
+                "ssl.key.password=hunter2",
+                "--runtime",
+                "docker");
+        Map<String, CommandLine> commands = sunder.getSubcommands();
+        assertEquals(
+                "--nemesis kill,stop --property a=1 --property ssl.key.password=[hidden] --runtime docker",
+                String.join(
+                        " ",
+                        CampaignCommand.sharedOptions(
+                                commands.get("campaign").getCommandSpec(),
+                                commands.get("run").getCommandSpec())));
+    }
+
+    @Test
+    void theWorstResultDecidesTheExitCode() {
+        assertEquals(ExitCode.VALID, CampaignOutput.exitCode(List.of(result(Status.VALID)), 1));
+        assertEquals(ExitCode.UNKNOWN, CampaignOutput.exitCode(List.of(result(Status.VALID)), 2));
+        assertEquals(
+                ExitCode.HARNESS,
+                CampaignOutput.exitCode(List.of(result(Status.UNKNOWN), result(Status.HARNESS_ERROR)), 2));
+        assertEquals(
+                ExitCode.INVALID,
+                CampaignOutput.exitCode(List.of(result(Status.INVALID), result(Status.HARNESS_ERROR)), 2));
+    }
+
+    private static TrialResult result(Status status) {
+        return Results.of("a", 1, status, Map.of());
+    }
+}

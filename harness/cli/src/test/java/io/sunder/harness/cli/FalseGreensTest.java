@@ -1,0 +1,227 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.search.trial.ResultFile;
+import io.sunder.harness.search.trial.Results;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Attempts to get the exit code 0 without the work having been done. The tests write the results themselves. */
+class FalseGreensTest {
+    private static final String HUNT = "hunt --target target-broker --budget 0s --folder ~h";
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void writeInputs() throws IOException {
+        write("a.yaml", "name: a\n");
+        write("own.yaml", "name: own\nports: {kafka: client}\ncommand: [sh, '${here}/start.sh', '${here}/out.log']\n");
+        write("start.sh", "exec sleep 60\n");
+        write("adapter.py", "print(1)\n");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(directory.resolve(name), text);
+    }
+
+    private Invocation sunder(String line) {
+        return Invocation.of(directory, line);
+    }
+
+    private Invocation campaign(String options) {
+        return sunder("campaign ~a.yaml --budget 0s --folder ~c " + options);
+    }
+
+    private void pass(String folder, String scenario, long... seeds) {
+        LongStream.of(seeds)
+                .forEach(seed -> new ResultFile(directory.resolve(folder)).add(Results.valid(scenario, seed)));
+    }
+
+    private void hunted(int episodes, int vacuous, String findings) throws IOException {
+        sunder(HUNT).expect(ExitCode.UNKNOWN);
+        write("h/hunt.json", """
+                {"episodes":%d,"seconds":60,"lastNewSeconds":1,"vacuous":%d,"findings":{%s}}
+                """.formatted(episodes, vacuous, findings));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--target ~own.yaml, start.sh", "--target target-broker --client ~adapter.py, adapter.py"})
+    void anInterruptedCampaignResumesOnlyWhileItsProgramIsUnchanged(String options, String program) throws IOException {
+        campaign(options).expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+        write("out.log", "the program's output is not part of it");
+        campaign(options).expect(ExitCode.UNKNOWN, "1 of them already done", "assuming that");
+
+        write(program, "exit 1\n");
+        campaign(options).expect(ExitCode.USAGE, "other settings", "--fresh");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--target ~own.yaml",
+                "--target bootstrap:127.0.0.1:1",
+                "--target kafka:4.5.0-SNAPSHOT",
+                "--client ~adapter.py",
+                "--runtime docker --target target-broker"
+            })
+    void aFinishedCampaignDoesNotPassAgainForAProgramThatCannotBeIdentified(String options) {
+        campaign(options + " --seeds 1..2").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1, 2);
+
+        campaign(options + " --seeds 1..2").expect(ExitCode.USAGE, "cannot determine whether");
+        campaign(options + " --seeds 1..3").expect(ExitCode.USAGE, "cannot determine whether");
+        campaign(options + " --seeds 1..2 --fresh").expect(ExitCode.UNKNOWN, "2 of 2 cases not run");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--target target-broker", "--client java:3.9.1", "--runtime docker"})
+    void aFinishedCampaignStillCountsForAnIdentifiedProgram(String options) {
+        campaign(options + " --seeds 1").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+        campaign(options + " --seeds 1").expect(ExitCode.VALID);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void resultsWithoutSettingsAreRefused(boolean deleted) throws IOException {
+        campaign("--seeds 1 --target target-broker").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+        write("c/settings.tsv", "");
+        if (deleted) {
+            Files.delete(directory.resolve("c/settings.tsv"));
+        }
+        campaign("--seeds 1 --target target-broker --defect KIP-101").expect(ExitCode.USAGE, "settings.tsv");
+    }
+
+    @Test
+    void aMergedHuntNeedsEveryResultThatItsStateCounts() throws IOException {
+        hunted(3, 0, "");
+        pass("h", "hunt", 1, 2);
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "counts 3 results, but results.jsonl has 2");
+        assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"1\"", "completeness");
+
+        pass("h", "hunt", 3);
+        sunder("merge ~h --folder ~m").expect(ExitCode.VALID);
+        Files.delete(directory.resolve("h/hunt.json"));
+        sunder("merge ~h --folder ~m").expect(ExitCode.HARNESS, "hunt.json is missing");
+    }
+
+    @Test
+    void aFindingWhoseResultIsTruncatedDoesNotPass() throws IOException {
+        hunted(2, 0, "\"duplicate\":[2]");
+        pass("h", "hunt", 1);
+        Files.writeString(
+                directory.resolve("h/results.jsonl"), "{\"scenario\":\"hunt\",\"se", StandardOpenOption.APPEND);
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 2 found duplicate, but its result is missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 2"})
+    void aHuntNeedsAVerdictInHalfOfItsEpisodes(int vacuous, int exitCode) throws IOException {
+        hunted(2 + vacuous, vacuous, "");
+        pass("h", "hunt", 1, 2);
+        sunder("merge ~h --folder ~m").expect(exitCode);
+    }
+
+    @Test
+    void aHuntDoesNotPassOnTheEpisodesOfEarlierCalls() throws IOException {
+        hunted(1, 0, "");
+        pass("h", "hunt", 1);
+        sunder(HUNT).expect(ExitCode.UNKNOWN, "0 of the 0 episodes of this call");
+    }
+
+    @Test
+    void textFromAFileDoesNotBecomeAWorkflowCommand() throws IOException {
+        hunted(1, 0, "\"::error::a\":[1], \"b\\n  ::stop-commands::c\":[1], \"d ##[error]e\":[1]");
+        pass("h", "hunt", 1);
+        assertThat(sunder("merge ~h --folder ~m").output().lines())
+                .anyMatch(line -> line.contains("stop-commands"))
+                .noneMatch(line -> line.strip().startsWith("::") || line.contains("##["));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDaemonThatAClientProgramStartsEndsWithTheRun() throws IOException {
+        write("daemon.sh", """
+                (setsid sh -c 'echo $$ >"$0.pid"; exec sleep 200' "$0" </dev/null >/dev/null 2>&1 &)
+                for i in $(seq 100); do test -s "$0.pid" || sleep 0.1; done
+                exit 3
+                """);
+        assertThat(directory.resolve("daemon.sh").toFile().setExecutable(true)).isTrue();
+
+        sunder("run --target target-broker --store ~store --client ~daemon.sh").expect(ExitCode.USAGE, "code 3");
+
+        String pid = Files.readString(directory.resolve("daemon.sh.pid")).strip();
+        // A process that has exited has no executable, even while it is a zombie.
+        await().until(() -> !new File("/proc/" + pid + "/exe").exists());
+    }
+
+    @Test
+    void aValidResultWithViolationsIsRefused() throws IOException {
+        campaign("--target target-broker --seeds 1");
+        write("c/results.jsonl", """
+                {"scenario":"a","seed":1,"status":"valid","expected":"valid","violations":{"lost-write":3}}
+                """);
+
+        sunder("merge ~c --folder ~m").expect(ExitCode.HARNESS);
+    }
+
+    @Test
+    void aMergeDoesNotPassWithAFailureOutsideItsPlan() throws IOException {
+        campaign("--target target-broker --seeds 1");
+        write("c/results.jsonl", """
+                {"scenario":"a","seed":7,"status":"invalid","expected":"valid","violations":{"lost-write":3}}
+                """);
+        pass("c", "a", 1);
+
+        sunder("merge ~c --folder ~m").expect(ExitCode.UNKNOWN);
+    }
+
+    @Test
+    void aLinkInsideADirectoryOfResultsCannotLeadToAnotherLink() throws IOException {
+        write("victim", "mine");
+        Path inner = Files.createDirectories(directory.resolve("h/x"));
+        Files.createSymbolicLink(inner.resolve("index.html"), directory.resolve("victim"));
+        Files.createSymbolicLink(directory.resolve("h/coverage"), inner);
+
+        sunder(HUNT).expect(ExitCode.USAGE);
+        assertThat(directory.resolve("victim")).hasContent("mine");
+    }
+
+    @Test
+    void theScenarioOfADownloadedShrinkNeedsTrust() throws IOException {
+        Files.createDirectories(directory.resolve("shrink"));
+        write("shrink/scenario.yaml", "name: a\nworkload: {client: touch ran}\n");
+        write("shrink/summary.md", "");
+
+        sunder("run ~shrink/scenario.yaml --print").expect(ExitCode.USAGE);
+    }
+
+    @Test
+    void aQuietCampaignResumesALoudOneAndPrintsOnlyItsVerdict() {
+        campaign("--target target-broker --seeds 1..2").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+
+        Invocation quiet = campaign("--target target-broker --seeds 1..2 --quiet");
+
+        quiet.expect(ExitCode.UNKNOWN, "1 of 2 cases not run");
+        assertThat(quiet.output()).startsWith("UNKNOWN  1 run: 1 as expected\n");
+    }
+}

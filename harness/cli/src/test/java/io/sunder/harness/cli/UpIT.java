@@ -1,0 +1,152 @@
+package io.sunder.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.runtime.process.ProcessIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code sunder up} and {@code sunder fault} as separate processes. */
+class UpIT {
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Tag("clients")
+    void aPytestSuiteRunsUnderFaultsAndItsEventsAreJudged() throws IOException, InterruptedException {
+        Path example = ClientsIT.EXAMPLES.resolve("pytest");
+        Ended up = SunderProcess.run(
+                folder,
+                LIMIT,
+                "up",
+                example.resolve("leader-killed.yaml").toString(),
+                "--target=target-broker",
+                "--",
+                ClientsIT.installed("python"),
+                "-B",
+                "-m",
+                "pytest",
+                "-p",
+                "no:cacheprovider",
+                example.toString());
+        assertThat(up.output()).contains("1 passed", "witness leader-dies", "800 events of yours");
+        assertEquals(0, up.exitCode(), up.output());
+    }
+
+    @Test
+    @Tag("integration")
+    void aCommandThatFailsOrMissesTheFaultsDoesNotPassAndLeavesNothingRunning()
+            throws IOException, InterruptedException {
+        Files.writeString(
+                folder.resolve("late.yaml"),
+                "{name: late, target: target-broker, brokers: 1, topics: [{name: t, replication-factor: 1}], workload: {producers: 1, consumers: 1},"
+                        + " time-limit: 5m, faults: [{id: late, at: 4m, kill: 1}]}");
+        Ended up = SunderProcess.run(
+                folder,
+                LIMIT,
+                "up",
+                "late.yaml",
+                SunderProcess.LIGHT,
+                "--",
+                "sh",
+                "-c",
+                "sleep 600 & echo $! >orphan; exit 7");
+        assertThat(up.output().replaceAll("\\s+", " "))
+                .contains("UNKNOWN", "failed with exit code 7", "before these faults were injected: late");
+        assertEquals(1, up.exitCode(), up.output());
+        assertThat(ProcessIdentity.of(Long.parseLong(
+                        Files.readString(folder.resolve("orphan")).strip())))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("integration")
+    void acceptsCommandsFromStandardInputAndTheSocketForAUserTopic()
+            throws IOException, InterruptedException, ExecutionException {
+        try (SunderProcess up = SunderProcess.start(folder, "up", "--target=target-broker")) {
+            String bootstrap = printed(up, "bootstrap (\\S+)\n");
+            printed(up, "(type a command)");
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+                admin.createTopics(List.of(new NewTopic("mine", Map.of(0, List.of(2)))))
+                        .all()
+                        .get();
+            }
+            assertEquals(ExitCode.USAGE, fault("kill", "leader(mine-1)"));
+            assertEquals(0, fault("kill", "leader(mine-0)"));
+            up.type("status");
+            assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 killed (manual-2)");
+            up.type("heal");
+            printed(up, "(healed manual)");
+            up.type("restart 3");
+            printed(up, "(restarted broker-3)");
+            assertEquals(0, fault("quit"));
+            Ended ended = up.await(LIMIT);
+            assertEquals(0, ended.exitCode(), ended.output());
+            assertEquals(ExitCode.USAGE, fault("status"));
+        }
+    }
+
+    @Test
+    @Tag("integration")
+    void onATerminalItEditsAndCompletesCommandsAndEndsWithTheVerdict() throws IOException, InterruptedException {
+        try (SunderProcess up = SunderProcess.startOnTerminal(folder, "up", "--target=target-broker")) {
+            awaitPromptAfter(up, "type a command");
+            up.type("ki\t2");
+            awaitPromptAfter(up, "injected manual-1: kill broker-2");
+            up.type("tatus\u0001s");
+            awaitPromptAfter(up, "broker-2 killed (manual-1)");
+            up.type("rest\t2");
+            awaitPromptAfter(up, "healed manual-1");
+            up.type("\u001bOA\u007f3");
+            awaitPromptAfter(up, "restarted broker-3");
+            up.type("quit");
+            Ended ended = up.await(LIMIT);
+
+            assertEquals(0, ended.exitCode(), ended.output());
+            String end = ended.output().substring(ended.output().lastIndexOf("VALID"));
+            assertThat(end.lines().count()).as("one screen:%n%s", end).isLessThanOrEqualTo(24);
+            assertThat(end).contains("check latest --verbose").doesNotContain("sunder>");
+        }
+    }
+
+    private static void awaitPromptAfter(SunderProcess up, String text) {
+        await().atMost(LIMIT)
+                .failFast(() -> !up.handle().isAlive())
+                .untilAsserted(() -> assertThat(up.output()).containsSubsequence(text, "sunder>"));
+    }
+
+    private int fault(String... order) {
+        return Main.execute(Stream.concat(Stream.of("fault", "--store=" + folder.resolve("store")), Stream.of(order))
+                .toArray(String[]::new));
+    }
+
+    private static String printed(SunderProcess up, String pattern) throws IOException, InterruptedException {
+        for (int look = 0; look < 10 * LIMIT.toSeconds() && up.handle().isAlive(); look++) {
+            Matcher found = Pattern.compile("(?m)^(?:up +)?" + pattern).matcher(up.output());
+            if (found.find()) {
+                return found.group(1);
+            }
+            Thread.sleep(100);
+        }
+        throw new AssertionError("no " + pattern + " in:\n" + up.output());
+    }
+}

@@ -1,0 +1,95 @@
+package io.sunder.harness.search.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.search.hunt.feature.FeatureChoice;
+import io.sunder.harness.search.trial.UsageException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class DefaultRuntimeTest {
+    @TempDir
+    private Path folder;
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Console console =
+            new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
+    private List<String> faults = List.of();
+
+    private HuntSettings settings(RuntimeKind runtime) {
+        return new HuntSettings(
+                "target-broker",
+                List.of(),
+                Map.of(),
+                faults,
+                FeatureChoice.RANDOM,
+                Duration.ZERO,
+                1,
+                1,
+                Baseline.NONE,
+                false,
+                folder,
+                Optional.empty(),
+                runtime);
+    }
+
+    private RuntimeKind choose(boolean hasJdk) {
+        return DefaultRuntime.choose(this::settings, hasJdk, console).runtime();
+    }
+
+    private String printed() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void simulationIsChosenSilently() {
+        assertThat(choose(true)).isEqualTo(RuntimeKind.SIMULATION);
+        assertThat(printed()).isEmpty();
+    }
+
+    @Test
+    void withoutItsJdkTheUserLearnsWhatIsMissing() {
+        assertThat(choose(false)).isEqualTo(RuntimeKind.PROCESS);
+        assertThat(printed()).contains("hunting on processes", "JDK 25");
+    }
+
+    @Test
+    void aShellCommandNeedsProcesses() {
+        faults = List.of("run: {command: ./cut, heal: ./join, witness: ./is-cut}");
+
+        assertThat(choose(true)).isEqualTo(RuntimeKind.PROCESS);
+        assertThat(printed()).contains("cannot be simulated");
+    }
+
+    @Test
+    void anInvalidFaultIsAnErrorAndNoReasonToFallBack() {
+        faults = List.of("kil: $A");
+
+        assertThatThrownBy(() -> choose(true)).isInstanceOf(UsageException.class);
+        assertThat(printed()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PROCESS", "SIMULATION"})
+    void aResumedHuntKeepsItsRuntime(RuntimeKind runtime) throws IOException {
+        Hunt.open(settings(runtime), new OngoingRuns(), console).close();
+
+        assertThat(choose(true)).isEqualTo(runtime);
+    }
+}

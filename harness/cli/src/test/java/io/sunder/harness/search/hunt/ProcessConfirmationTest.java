@@ -1,0 +1,64 @@
+package io.sunder.harness.search.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.run.plan.LinkEngine;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.search.trial.Results;
+import io.sunder.harness.search.trial.Symptom;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.harness.search.trial.TrialRunner;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProcessConfirmationTest {
+    private static final Symptom LOSS = Symptom.of(AnomalyKind.LOST_WRITE);
+    private static final TrialResult HIT = Results.invalid("hunt", 1).withRunPath("");
+    private static final TrialResult MISS = Results.valid("hunt", 1);
+    private static final TrialResult ERROR =
+            Results.inconclusive("hunt", 1, Status.HARNESS_ERROR).withRunPath("");
+
+    @TempDir
+    private Path folder;
+
+    /** Returns the remark on replays with these results. The time is up when they are used up. */
+    private String remark(List<String> omittedFaults, TrialResult... results) throws InterruptedException {
+        Deque<TrialResult> pending = new ArrayDeque<>(List.of(results));
+        TrialRunner runner = new TrialRunner(new OngoingRuns(), (trial, created) -> pending.remove(), System::nanoTime);
+        Trial trial = Trial.of(new RunSettings(
+                ScenarioFile.parse("hunt", "name: hunt\ntime-limit: 5s"),
+                "",
+                folder,
+                new LinkEngine.Embedded(),
+                Duration.ofMinutes(1)));
+        List<TrialResult> replays = new ProcessConfirmation(runner, pending::isEmpty).replay(trial, LOSS);
+        return ProcessConfirmation.describe(LOSS.rate(replays), replays, omittedFaults);
+    }
+
+    @Test
+    void theRateCountsOnlyReplaysWithAVerdict() throws InterruptedException {
+        assertThat(remark(List.of(), MISS, HIT, ERROR, HIT, HIT)).isEqualTo("confirmed on processes in 2 of 3");
+        assertThat(remark(List.of(), ERROR)).contains("no replay on processes reached a verdict", "no port free");
+    }
+
+    @Test
+    void aMissNamesTheFaultsThatProcessesLack() throws InterruptedException {
+        assertThat(remark(List.of("f2"), MISS, MISS))
+                .isEqualTo("not confirmed on processes: shown in 0 of 2, without the simulation-only faults f2");
+    }
+
+    @Test
+    void noTimeMeansNoClaim() throws InterruptedException {
+        assertThat(remark(List.of())).startsWith("not tried on processes");
+    }
+}

@@ -1,0 +1,192 @@
+package io.sunder.harness.application;
+
+import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.cluster.RunningProgram;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.runtime.container.ApplicationImage;
+import io.sunder.workloads.application.Application;
+import io.sunder.workloads.application.Application.Launch;
+import io.sunder.workloads.application.Application.Program;
+import io.sunder.workloads.application.Application.Service;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The directory, the ports and the variables of one application in one run. */
+public final class ApplicationEnvironment {
+    /** Stands for a service or a command in place of an instance's number. Their connections bypass the links. */
+    public static final int NO_INSTANCE = 0;
+
+    /** Linux takes the ports of outgoing connections from 32768 on, so none takes that of a killed instance. */
+    private static final int FIRST_PORT = 20_000;
+
+    private static final int PORTS = 12_000;
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
+
+    private final Application application;
+    private final Path data;
+    private final RunningProgram.Host host;
+    private final Routes direct;
+    private final IntFunction<Routes> links;
+    private final List<Integer> instancePorts;
+
+    /**
+     * Creates the shared directory, and chooses the ports.
+     *
+     * @param directory receives the logs, and the shared directory
+     * @param links returns how the instance with a number connects
+     * @param host where the programs run, unless that is this machine
+     * @throws ClusterException if the directory is not writable
+     */
+    public ApplicationEnvironment(
+            Application application,
+            Path directory,
+            ClientAccess kafka,
+            IntFunction<Routes> links,
+            Optional<RunningProgram.Host> host) {
+        this.application = application;
+        this.host = host.orElseGet(LocalHost::new);
+        this.data = directory.toAbsolutePath().normalize().resolve("data");
+        this.links = links;
+        ClusterException.wrapIo(data + " cannot be created", () -> Files.createDirectories(data));
+        Map<String, InetSocketAddress> services = new HashMap<>();
+        application
+                .services()
+                .forEach(service -> services.put(
+                        service.name(),
+                        new InetSocketAddress(
+                                InetAddress.getLoopbackAddress(),
+                                service.port().orElseGet(ApplicationEnvironment::freePort))));
+        this.direct = new Routes(kafka, services);
+        this.instancePorts =
+                application.instances().stream().map(any -> freePort()).toList();
+    }
+
+    private static int freePort() {
+        return IntStream.range(0, PORTS)
+                .map(attempt -> FIRST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS))
+                .filter(ApplicationEnvironment::isFree)
+                .findFirst()
+                .orElseThrow(() -> new ClusterException("no port from " + FIRST_PORT + " on is free"));
+    }
+
+    static boolean isFree(int port) {
+        try {
+            new ServerSocket(port).close();
+            return true;
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+
+    public Application application() {
+        return application;
+    }
+
+    RunningProgram.Host host() {
+        return host;
+    }
+
+    /** Returns the directory that all programs and commands share as {@code SUNDER_DATA}. */
+    public Path data() {
+        return data;
+    }
+
+    /** Returns a file next to that directory. */
+    Path file(String name) {
+        return data.resolveSibling(name);
+    }
+
+    /** Returns how an instance connects, or how anything else does. */
+    public Routes routes(int instance) {
+        return instance == NO_INSTANCE ? direct : links.apply(instance);
+    }
+
+    /** Returns the variables of a command. Successive turns get the ports of successive instances of each program. */
+    public Map<String, String> ofCommand(long turn) {
+        return variables(NO_INSTANCE, portOf(application.programs().get(0), turn), turn, Map.of());
+    }
+
+    /** Returns the variables of an instance, and of its readiness check. */
+    public Map<String, String> ofInstance(int number) {
+        return variables(
+                number,
+                instancePorts.get(number - 1),
+                0,
+                application.instances().get(number - 1).launch().environment());
+    }
+
+    Map<String, String> ofService(Service service) {
+        return variables(
+                NO_INSTANCE,
+                direct.services().get(service.name()).getPort(),
+                0,
+                service.launch().environment());
+    }
+
+    private int portOf(Program program, long turn) {
+        return instancePorts.get(application.instances().indexOf(program) + (int) (turn % program.instances()));
+    }
+
+    /** The user's variables take precedence. */
+    private Map<String, String> variables(int instance, int port, long turn, Map<String, String> own) {
+        Routes routes = routes(instance);
+        Map<String, String> provided = new HashMap<>(routes.kafka().environment());
+        routes.services().forEach((name, address) -> {
+            provided.put(variable(name, "HOST"), address.getAddress().getHostAddress());
+            provided.put(variable(name, "PORT"), Integer.toString(address.getPort()));
+        });
+        application
+                .programs()
+                .forEach(program ->
+                        provided.put(variable(program.name(), "PORT"), Integer.toString(portOf(program, turn))));
+        provided.put("SUNDER_INSTANCE", Integer.toString(instance));
+        provided.put("SUNDER_PORT", Integer.toString(port));
+        provided.put("SUNDER_DATA", data.toString());
+        Map<String, String> all = new HashMap<>(provided);
+        List.of(application.environment(), own)
+                .forEach(given -> given.forEach((name, value) -> all.put(name, expand(value, provided))));
+        return all;
+    }
+
+    private static String variable(String name, String suffix) {
+        return "SUNDER_" + name.toUpperCase(Locale.ROOT).replace('-', '_') + "_" + suffix;
+    }
+
+    /** Replaces each {@code ${NAME}} of some variables in a text. */
+    public static String expand(String text, Map<String, String> variables) {
+        String expanded = text;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            expanded = expanded.replace("${" + variable.getKey() + "}", variable.getValue());
+        }
+        return expanded;
+    }
+
+    /**
+     * Returns what starts a program or a service anew, and appends its output to a log.
+     *
+     * @throws ClusterException if its image is unavailable
+     */
+    Supplier<RunningProgram> launcher(
+            String name, Launch launch, Map<String, String> variables, Path log, ClusterProgress progress) {
+        Optional<ApplicationImage> image = launch.image().map(given -> ApplicationImage.find(given, data, progress));
+        return () -> image.isPresent()
+                ? image.get().start(name, launch.command(), variables, log)
+                : host.start(name, launch.command().orElseThrow(), application.directory(), variables, log);
+    }
+}

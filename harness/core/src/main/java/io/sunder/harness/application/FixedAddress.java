@@ -1,0 +1,56 @@
+package io.sunder.harness.application;
+
+import io.sunder.harness.cluster.TcpRelay;
+import io.sunder.harness.io.files.ClusterException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * An address that the source code of a program names, such as {@code localhost:9092}. Each connection continues on a link
+ * of the instance that opened it.
+ */
+final class FixedAddress implements AutoCloseable {
+    private final List<TcpRelay> relays = new ArrayList<>();
+    private final AtomicInteger turn = new AtomicInteger();
+
+    /**
+     * Starts listening.
+     *
+     * @param destinations returns the addresses for a connection from a client's address, which take turns
+     * @throws ClusterException if the host is not this machine, or the port is taken
+     */
+    FixedAddress(String address, Function<SocketAddress, List<InetSocketAddress>> destinations) {
+        InetSocketAddress given = Routes.parse(address);
+        if (given.isUnresolved() || !given.getAddress().isLoopbackAddress()) {
+            throw new ClusterException("the application's address " + address
+                    + " is not on this machine; add the line '127.0.0.1 " + given.getHostString() + "' to /etc/hosts");
+        }
+        Function<Socket, InetSocketAddress> next = client -> {
+            List<InetSocketAddress> all = destinations.apply(client.getRemoteSocketAddress());
+            return all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
+        };
+        ServerSocket listener = ClusterException.wrapIo(
+                "cannot listen on the application's address " + address + ", which only one run at a time can use",
+                () -> new ServerSocket(given.getPort(), 0, given.getAddress()));
+        relays.add(new TcpRelay(listener, next, client -> client));
+        try {
+            relays.add(new TcpRelay(
+                    new ServerSocket(given.getPort(), 0, InetAddress.getAllByName("::1")[0]), next, client -> client));
+        } catch (IOException noIpv6) {
+            // Clients then resolve localhost to the other address.
+        }
+    }
+
+    @Override
+    public void close() {
+        relays.forEach(TcpRelay::close);
+    }
+}

@@ -1,0 +1,351 @@
+package io.sunder.harness.broker;
+
+import io.sunder.harness.broker.metadata.KafkaMetadataDecoder;
+import io.sunder.harness.broker.metadata.MetadataDecoder;
+import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.ClassPathCache;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.io.files.MavenClassPath;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+
+/** Apache Kafka in KRaft mode: a published release or a local build. */
+public sealed interface ApacheKafka extends JvmTarget {
+    /** The version of the target {@code kafka}. */
+    String DEFAULT_VERSION = "4.4.0";
+
+    /** The directory of the jars in both the official image and Sunder's. */
+    String IMAGE_JARS = "/opt/kafka/libs";
+
+    /** Parses {@code kafka}, {@code kafka:VERSION} or {@code kafka-home:DIRECTORY}; empty for anything else. */
+    static Optional<Target> parse(String text) {
+        if (text.equals("kafka")) {
+            return Optional.of(new Release(DEFAULT_VERSION));
+        }
+        if (text.startsWith("kafka:")) {
+            return Optional.of(new Release(text.substring("kafka:".length())));
+        }
+        if (text.startsWith("kafka-home:")) {
+            return Optional.of(new Home(Path.of(text.substring("kafka-home:".length()))));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
+    static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
+        String name = FetchedKafka.clientsName(version);
+        return FetchedKafka.jars(name)
+                .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                        .get(name, () -> new MavenClassPath(version, progress).resolveClients()));
+    }
+
+    @Override
+    default String family() {
+        return "kafka";
+    }
+
+    /** Returns no names if the jars are unavailable, as they may be for a run in containers. */
+    @Override
+    default Set<String> settingNames() {
+        if (equals(new Release(DEFAULT_VERSION))) {
+            return KafkaDefinitions.BROKER.names();
+        }
+        try {
+            return DefinedSettings.in(jars(CacheDirectory.find(), ClusterProgress.silent()));
+        } catch (ClusterException e) {
+            return Set.of();
+        }
+    }
+
+    /** Releases before 4.1 have only a version of ShareFetch that today's clients lack. */
+    @Override
+    default Set<Capability> capabilities() {
+        Set<Capability> all = EnumSet.of(
+                Capability.MANAGED_KAFKA, Capability.DYNAMIC_QUORUM, Capability.KAFKA_FILES, Capability.LOG_DIRS);
+        if (!new KafkaValues(this).isOlderThan("4.1")) {
+            all.add(Capability.SHARE_GROUPS);
+        }
+        return all;
+    }
+
+    @Override
+    default MetadataDecoder metadataDecoder() {
+        return new KafkaMetadataDecoder();
+    }
+
+    @Override
+    default LogPatterns logPatterns() {
+        return LogPatterns.KAFKA;
+    }
+
+    @Override
+    default List<String> replicationClasses() {
+        return List.of(
+                "kafka.cluster.*",
+                "kafka.server.*FetcherThread*",
+                "kafka.server.ReplicaManager*",
+                "kafka.server.*AlterPartitionManager*",
+                "kafka.coordinator.transaction.*",
+                "kafka.log.LogCleaner*",
+                "kafka.log.UnifiedLog*",
+                "org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime*",
+                "org.apache.kafka.coordinator.group.GroupMetadataManager*",
+                "org.apache.kafka.coordinator.group.OffsetMetadataManager*",
+                "org.apache.kafka.raft.KafkaRaftClient*",
+                "org.apache.kafka.raft.LeaderState*",
+                "org.apache.kafka.raft.QuorumState*",
+                "org.apache.kafka.storage.internals.log.Cleaner*",
+                "org.apache.kafka.storage.internals.log.LogCleaner*",
+                "org.apache.kafka.storage.internals.log.LogLoader*",
+                "org.apache.kafka.storage.internals.epoch.*",
+                "org.apache.kafka.storage.internals.log.UnifiedLog*",
+                "org.apache.kafka.storage.internals.log.Producer*",
+                "org.apache.kafka.controller.PartitionChangeBuilder*",
+                "org.apache.kafka.controller.ReplicationControlManager*");
+    }
+
+    @Override
+    default Server server() {
+        return new Server("kafka.Kafka", List.of(), 256, 192);
+    }
+
+    @Override
+    default List<String> formatArguments(NodeLayout layout, Map<String, String> overrides, String cluster) {
+        OptionalInt highest = new KafkaValues(this).staticMetadataLevel();
+        if (highest.isEmpty()) {
+            return KafkaConfiguration.formatArguments(layout, overrides, cluster);
+        }
+        int level = Optional.ofNullable(overrides.get(QuorumSettings.METADATA_VERSION))
+                .map(Integer::valueOf)
+                .orElse(highest.getAsInt());
+        return List.of(
+                "--cluster-id",
+                KafkaConfiguration.id(cluster),
+                "--release-version",
+                KafkaValues.metadataVersionName(level));
+    }
+
+    /** Before 3.9, the quorum is static, and a controller must not advertise its listener. */
+    @Override
+    default Map<String, String> files(NodeLayout layout, Map<String, String> overrides) {
+        Map<String, String> all = new HashMap<>(overrides);
+        new KafkaValues(this).staticMetadataLevel().ifPresent(level -> {
+            all.putIfAbsent(QuorumSettings.METADATA_VERSION, Integer.toString(level));
+            if (!layout.node().isBroker()) {
+                all.putIfAbsent("advertised.listeners", "");
+            }
+        });
+        return KafkaConfiguration.files(layout, all);
+    }
+
+    /** A release such as {@code 4.4.0}, downloaded from the user's Maven repositories. */
+    record Release(String version) implements ApacheKafka {
+        private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+_-]*");
+        private static final Pattern MAJOR_MINOR = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(\\..*|-.*)?");
+
+        public Release {
+            if (!VERSION.matcher(version).matches()) {
+                throw new IllegalArgumentException(
+                        "'" + version + "' is not a Kafka version; use, for example, kafka:" + DEFAULT_VERSION);
+            }
+            requireKRaft(version);
+        }
+
+        @Override
+        public Optional<String> expectedVersion() {
+            return Optional.of(version);
+        }
+
+        @Override
+        public List<Path> jars(Path cacheDirectory, ClusterProgress progress) {
+            return FetchedKafka.jars(version)
+                    .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                            .get(version, () -> new MavenClassPath(version, progress).resolve()));
+        }
+
+        @Override
+        public boolean supportsRemoteStore() {
+            return true;
+        }
+
+        @Override
+        public List<Path> remoteStoreJars(Path cacheDirectory, ClusterProgress progress) {
+            String name = FetchedKafka.remoteStoreName(version);
+            return FetchedKafka.jars(name)
+                    .orElseGet(() -> new ClassPathCache(cacheDirectory)
+                            .get(name, () -> new MavenClassPath(version, progress).resolveRemoteStore()));
+        }
+
+        @Override
+        public boolean mayPlantDefects() {
+            return false;
+        }
+
+        @Override
+        public List<Path> sources(ClusterProgress progress) {
+            return new MavenClassPath(version, progress).resolveSources();
+        }
+
+        @Override
+        public boolean isIdentified() {
+            return !version.endsWith("-SNAPSHOT");
+        }
+
+        private static void requireKRaft(String version) {
+            Matcher parts = MAJOR_MINOR.matcher(version);
+            if (parts.matches()) {
+                int major = Integer.parseInt(parts.group(1));
+                int minor = Integer.parseInt(parts.group(2));
+                if (major < 3 || (major == 3 && minor < 3)) {
+                    throw new IllegalArgumentException(
+                            "kafka:" + version
+                                    + " is not supported: Sunder needs Kafka 3.3 or later, in which KRaft is ready for production");
+                }
+            }
+        }
+
+        @Override
+        public Image image() {
+            return new Image(Optional.of("apache/kafka:" + version), "sunder/kafka:" + version, IMAGE_JARS);
+        }
+
+        @Override
+        public String toString() {
+            return "kafka:" + version;
+        }
+    }
+
+    /** A local build, in a directory that contains {@code libs/*.jar}. */
+    record Home(Path directory) implements ApacheKafka {
+        private static final Pattern SERVER =
+                Pattern.compile("kafka_2\\.[0-9]+-([0-9][^/]*)(?<!-sources|-javadoc|-test)\\.jar");
+
+        private static final Pattern REMOTE_STORE = Pattern.compile("kafka-storage-[0-9].*-test(-fixtures)?\\.jar");
+
+        public Home {
+            if (!Files.isDirectory(directory.resolve("libs"))) {
+                throw new IllegalArgumentException(
+                        directory + " is not a Kafka home: it has no directory libs with the jars of a"
+                                + " build; name the directory that a Kafka release archive unpacks to");
+            }
+            directory = directory.toAbsolutePath().normalize();
+        }
+
+        @Override
+        public List<Path> jars(Path cacheDirectory, ClusterProgress progress) {
+            Path libs = directory.resolve("libs");
+            List<Path> jars = jarsIn(libs);
+            if (jars.stream()
+                    .noneMatch(
+                            jar -> SERVER.matcher(jar.getFileName().toString()).matches())) {
+                throw new ClusterException(
+                        libs + " contains no Kafka server: a file kafka_2.13-VERSION.jar was expected among its "
+                                + jars.size() + " jars");
+            }
+            return jars;
+        }
+
+        /** Returns the version in the name of the server's jar. */
+        @Override
+        public Optional<String> expectedVersion() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .map(jar -> SERVER.matcher(jar.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> name.group(1))
+                    .findFirst();
+        }
+
+        @Override
+        public boolean supportsRemoteStore() {
+            return hasRemoteStore() || release().isPresent();
+        }
+
+        /** A build that lacks the jar uses that of the release with its version. */
+        @Override
+        public List<Path> remoteStoreJars(Path cacheDirectory, ClusterProgress progress) {
+            return hasRemoteStore()
+                    ? List.of()
+                    : release()
+                            .orElseThrow(() -> new ClusterException(this + " lacks LocalTieredStorage"))
+                            .remoteStoreJars(cacheDirectory, progress);
+        }
+
+        /** The build with mutants has a class of Sunder in the server's jar, which switches them on. */
+        @Override
+        public boolean mayPlantDefects() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .filter(jar -> SERVER.matcher(jar.getFileName().toString()).matches())
+                    .anyMatch(Home::hasClassOfSunder);
+        }
+
+        private static boolean hasClassOfSunder(Path jar) {
+            return ClusterException.wrapIo(jar + " cannot be read", () -> {
+                try (ZipFile zip = new ZipFile(jar.toFile())) {
+                    return zip.stream().anyMatch(entry -> entry.getName().startsWith("io/sunder/"));
+                }
+            });
+        }
+
+        private boolean hasRemoteStore() {
+            return jarsIn(directory.resolve("libs")).stream()
+                    .anyMatch(jar ->
+                            REMOTE_STORE.matcher(jar.getFileName().toString()).matches());
+        }
+
+        private Optional<Release> release() {
+            try {
+                return expectedVersion().map(Release::new).filter(Release::isIdentified);
+            } catch (IllegalArgumentException unsupportedVersion) {
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public Optional<String> build() {
+            return Optional.of(ProgramFiles.checksum(jarsIn(directory.resolve("libs"))));
+        }
+
+        @Override
+        public boolean isIdentified() {
+            return true;
+        }
+
+        /** The name follows the jars, and their directory is their own, so that no other build runs in their place. */
+        @Override
+        public Image image() {
+            return new Image(Optional.empty(), "sunder/kafka:home-" + build().orElseThrow(), "/opt/kafka-home/libs");
+        }
+
+        @Override
+        public String toString() {
+            return "kafka-home:" + directory;
+        }
+    }
+
+    /** Returns the jars in a directory, sorted by name. */
+    static List<Path> jarsIn(Path directory) {
+        List<Path> jars = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
+            files.forEach(jars::add);
+        } catch (IOException e) {
+            throw new ClusterException(directory + " cannot be read: " + e, e);
+        }
+        Collections.sort(jars);
+        return jars;
+    }
+}

@@ -1,0 +1,118 @@
+package io.sunder.harness.cluster;
+
+import io.sunder.harness.broker.BootstrapTarget;
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.NodeLayout.Purpose;
+import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/**
+ * An existing cluster that Sunder did not start. Its brokers are numbered from 1 in the order of their real ids. Sunder
+ * cannot control its processes. Only clients have links, and only if responses can be rewritten.
+ */
+public final class AttachedCluster extends BrokerCluster {
+    private final SortedMap<Integer, InetSocketAddress> brokers;
+    private final Map<String, String> security;
+    private final LinkMesh mesh;
+
+    /**
+     * Queries the cluster for its brokers.
+     *
+     * @throws ClusterException if the cluster does not respond, or has an unexpected number of brokers
+     */
+    public AttachedCluster(BootstrapTarget target, ClusterSpec spec, LinkMesh mesh) {
+        // Only the node list of these addresses is used. Nothing listens on them.
+        super(spec, new LoopbackAddresses(2, 9092, spec.topology()), Credentials.NONE, List.of());
+        this.security = spec.properties();
+        this.mesh = mesh;
+        this.brokers = target.brokers(security);
+        if (brokers.size() != spec.brokers()) {
+            throw new ClusterException(
+                    "the scenario has " + spec.brokers() + " brokers, but " + target.servers() + " reports "
+                            + brokers.size() + ", with the ids " + brokers.keySet() + "; if none is down, add --adapt");
+        }
+    }
+
+    private static LinkId link(Node broker) {
+        return new LinkId(Addresses.CLIENT, Integer.toString(broker.id()));
+    }
+
+    private String advertised(Node broker) {
+        return advertisedDirectly(broker.id());
+    }
+
+    @Override
+    public String advertisedDirectly(int brokerId) {
+        return BrokerEndpoint.plain(directAddress(brokerId)).toString();
+    }
+
+    @Override
+    public List<LinkEndpoint> links() {
+        if (!BootstrapTarget.allowsLinks(security)) {
+            return List.of();
+        }
+        InetSocketAddress anyPort = InetSocketAddress.createUnresolved("127.0.0.1", 0);
+        return nodes().stream()
+                .map(broker -> new LinkEndpoint(link(broker), anyPort, directAddress(broker.id())))
+                .toList();
+    }
+
+    @Override
+    public void start(Runnable checkProxies) {
+        if (!links().isEmpty()) {
+            mesh.rewriteAdvertisedAddresses(
+                    nodes().stream().collect(Collectors.toMap(AttachedCluster::link, this::advertised)),
+                    link -> LinkMesh.format(mesh.endpoint(link).listen()));
+        }
+    }
+
+    @Override
+    public String bootstrapServers() {
+        return nodes().stream()
+                .map(broker -> links().isEmpty()
+                        ? advertised(broker)
+                        : Addresses.format(mesh.endpoint(link(broker)).listen()))
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public InetSocketAddress directAddress(int brokerId) {
+        return brokers.get(nativeIds().get(brokerId - 1));
+    }
+
+    @Override
+    public List<Integer> nativeIds() {
+        return List.copyOf(brokers.keySet());
+    }
+
+    @Override
+    protected Map<String, String> security(Purpose listener) {
+        return security;
+    }
+
+    /** Always returns {@code RUNNING}, because Sunder does not control the processes. */
+    @Override
+    public NodeState state(int id) {
+        return NodeState.RUNNING;
+    }
+
+    @Override
+    protected void requireLinks() {}
+
+    @Override
+    protected List<MeshCheck.NodeConnections> connections() {
+        return List.of();
+    }
+
+    @Override
+    protected void release(boolean allExited) {}
+}

@@ -1,0 +1,30 @@
+package io.sunder.harness.cluster;
+
+import io.sunder.harness.io.files.ClusterException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The exit status and the output, without surrounding white space, of a short external command. */
+public record CommandOutput(int status, String text) {
+    /** Runs a command to completion, and captures its standard output and standard error. */
+    public static CommandOutput of(List<String> command) throws IOException {
+        return run(new ProcessBuilder(command).redirectErrorStream(true));
+    }
+
+    /** Runs a command to completion, and captures only its standard output. */
+    public static CommandOutput withoutErrors(List<String> command) throws IOException {
+        return run(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
+    }
+
+    private static CommandOutput run(ProcessBuilder builder) throws IOException {
+        Process process = builder.start();
+        process.getOutputStream().close();
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            return new CommandOutput(process.waitFor(), text.strip());
+        } catch (InterruptedException e) {
+            throw ClusterException.interrupted("running " + String.join(" ", builder.command()), e);
+        }
+    }
+}

@@ -1,0 +1,398 @@
+package io.sunder.harness.fault;
+
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.io.yaml.ParseErrors;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.history.LinkNames;
+import io.sunder.workloads.application.Application;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The nodes and partitions of a scenario. Resolves the names in faults, and reports where one is unknown. */
+public final class ClusterNames {
+    private static final int MIN_NODES = 3;
+    private static final Pattern PROGRAM =
+            Pattern.compile(InstanceSelector.KEYWORD + "\\((" + InstanceSelector.PROGRAM_NAME + ")\\)");
+
+    /** Matches outside parentheses only, because the name of a topic may contain the separator. */
+    private static final Pattern LINK_SEPARATOR = Pattern.compile("(?:>|" + LinkNames.TO + ")(?![^(]*\\))");
+
+    /** Empty if the topics are invalid. Every name is then accepted, to avoid follow-up errors. */
+    private final Set<String> partitions;
+
+    private final Set<String> internal;
+    private final int brokers;
+    private final int controllers;
+    private final int instances;
+    private final Optional<Application> application;
+
+    /** Creates the names of a scenario without internal topics. Partitions are named {@code topic-number}. */
+    public ClusterNames(Collection<String> partitions, int brokers, int controllers) {
+        this(partitions, List.of(), brokers, controllers);
+    }
+
+    /**
+     * Creates the names of a scenario.
+     *
+     * @param coordinatorTopics the internal topics that the workload uses; faults may refer to partition 0 of each
+     */
+    public ClusterNames(
+            Collection<String> partitions, Collection<String> coordinatorTopics, int brokers, int controllers) {
+        this.internal = coordinatorTopics.stream().map(topic -> topic + "-0").collect(Collectors.toUnmodifiableSet());
+        this.partitions = Set.copyOf(partitions);
+        this.brokers = brokers;
+        this.controllers = controllers;
+        this.instances = 0;
+        this.application = Optional.empty();
+    }
+
+    private ClusterNames(ClusterNames cluster, int instances, Optional<Application> application) {
+        this.application = application;
+        this.internal = cluster.internal;
+        this.partitions = cluster.partitions;
+        this.brokers = cluster.brokers;
+        this.controllers = cluster.controllers;
+        this.instances = instances;
+    }
+
+    /** Returns a copy that also has the instances and the services of an application. */
+    public ClusterNames with(Application tested) {
+        return new ClusterNames(this, tested.instances().size(), Optional.of(tested));
+    }
+
+    /** Returns a copy that accepts every instance, to avoid follow-up errors if the workload is invalid. */
+    public ClusterNames withAnyInstances() {
+        return new ClusterNames(this, Integer.MAX_VALUE, Optional.empty());
+    }
+
+    /** Returns the functions that look up each kind of name in {@link NameSyntax}, for {@link ParseErrors#check}. */
+    public Map<String, Consumer<YamlValue>> resolvers() {
+        return Map.of(
+                NameSyntax.NODE.name(), value -> node(value.text(), value),
+                NameSyntax.NODE_OR_INSTANCE.name(), value -> nodeOrInstance(value.text(), value),
+                NameSyntax.MESSAGE_END.name(), this::messageEnd,
+                NameSyntax.NODE_ID.name(), this::id,
+                NameSyntax.BROKER_ID.name(), this::broker,
+                NameSyntax.LINK.name(), this::link,
+                NameSyntax.PARTITION.name(), this::partition,
+                NameSyntax.OBSERVED_PARTITION.name(), this::observedPartition);
+    }
+
+    /** The ends of a link. An empty {@code from} stands for all clients. */
+    public record Link(Optional<Selector> from, Selector to) {}
+
+    /** Reads a link such as {@code 2-to-1}. */
+    public Link link(YamlValue link) {
+        String[] ends = LINK_SEPARATOR.split(link.text(), -1);
+        if (ends.length != 2) {
+            throw link.error("'" + link.text() + "' is not a link; '2-to-1' or 'client-to-1' was expected");
+        }
+        boolean isService = Selector.parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z][\\w-]*");
+        Selector to = node(isService ? "service(" + ends[1] + ")" : ends[1], link);
+        return new Link(
+                ends[0].trim().equals(NameSyntax.CLIENTS)
+                        ? Optional.empty()
+                        : Optional.of(nodeOrInstance(ends[0], link)),
+                to);
+    }
+
+    /** Reads the name of a partition of the scenario's topics. */
+    public String partition(YamlValue value) {
+        if (!hasPartition(value.text())) {
+            throw unknownPartition(value.text(), value);
+        }
+        return value.text();
+    }
+
+    /** Reads the name of a partition whose leader and ISR are observed, including internal partitions. */
+    public String observedPartition(YamlValue value) {
+        requireObserved(value.text(), value);
+        return value.text();
+    }
+
+    private void requireObserved(String partition, YamlValue at) {
+        if (!hasPartition(partition) && !isInternal(partition)) {
+            throw unknownPartition(partition, at);
+        }
+    }
+
+    /** Returns whether the scenario certainly has a partition when it starts. */
+    public boolean isKnown(String partition) {
+        return partitions.contains(partition);
+    }
+
+    private boolean hasPartition(String partition) {
+        return partitions.isEmpty() || partitions.contains(partition);
+    }
+
+    private ScenarioException unknownPartition(String partition, YamlValue at) {
+        String advice = partition.startsWith("__")
+                ? "the workload's internal partitions are " + new TreeSet<>(internal)
+                : "did you mean '"
+                        + Suggestion.nearest(partition, partitions).orElseGet(() -> Collections.min(partitions)) + "'?";
+        return at.error("no topic of this scenario has a partition '" + partition + "'"
+                + (isInternal(partition) ? "" : "; " + advice));
+    }
+
+    public boolean isInternal(String partition) {
+        return internal.contains(partition);
+    }
+
+    /** Reads the name of a topic of the scenario, or of an internal topic that its workload uses. */
+    public String observedTopic(YamlValue value) {
+        return isInternal(value.text() + "-0") ? value.text() : topic(value);
+    }
+
+    public String topic(YamlValue value) {
+        if (!hasPartition(value.text() + "-0")) {
+            throw value.error("there is no topic '" + value.text() + "' in this scenario");
+        }
+        return value.text();
+    }
+
+    /** Reads a broker, such as {@code 2} or {@code broker-2}, and returns its id. */
+    public int broker(YamlValue value) {
+        return broker(value, brokers);
+    }
+
+    /** Like {@link #broker(YamlValue)}, for a cluster with the given number of brokers. */
+    public static int broker(YamlValue value, int brokers) {
+        int id = Node.idOf(value.text()).orElse(0);
+        if (id < 1 || id > brokers) {
+            throw value.error("there is no broker '" + value.text() + "'; brokers are 1.." + brokers);
+        }
+        return id;
+    }
+
+    /** Reads one node or a list of nodes. */
+    public Selector nodes(YamlValue value) {
+        return oneOrList(value, this::node);
+    }
+
+    /** Reads one or more nodes, or one or more instances. */
+    public Selector nodesOrInstances(YamlValue value) {
+        return oneOrList(value, this::nodeOrInstance);
+    }
+
+    private static Selector oneOrList(YamlValue value, BiFunction<String, YamlValue, Selector> one) {
+        if (!value.isList()) {
+            return one.apply(value.text(), value);
+        }
+        List<Selector> parts =
+                value.list().stream().map(part -> one.apply(part.text(), part)).toList();
+        if (parts.isEmpty()) {
+            throw value.error("at least one node was expected");
+        }
+        return new Selector.All(parts);
+    }
+
+    /** Like {@link #node}, but also accepts an instance. */
+    Selector nodeOrInstance(String text, YamlValue at) {
+        Matcher program = PROGRAM.matcher(text.trim());
+        if (program.matches() && !program.group(1).equals("any") && instances > 0) {
+            return new InstanceSelector(InstanceNames.id(firstInstanceOf(program.group(1), at)));
+        }
+        if (!(Selector.parse(text).orElse(null) instanceof InstanceSelector instance)) {
+            return node(text, at);
+        }
+        if (instances == 0) {
+            throw at.error("'" + instance + "' needs the workload 'application', which starts the instances");
+        }
+        if (instance.number() > instances) {
+            throw at.error("there is no " + instance + "; the workload's 'instances' is " + instances);
+        }
+        return instance;
+    }
+
+    private int firstInstanceOf(String program, YamlValue at) {
+        List<String> programs = application.stream()
+                .flatMap(tested -> tested.instances().stream())
+                .map(Application.Program::name)
+                .toList();
+        if (application.isPresent() && !programs.contains(program)) {
+            throw at.error("there is no program '" + program + "'; the workload has " + new TreeSet<>(programs));
+        }
+        return Math.max(0, programs.indexOf(program)) + 1;
+    }
+
+    /** Reads the sender or receiver of a message, and returns the id of that node or instance. */
+    public int messageEnd(YamlValue value) {
+        return nodeOrInstance(value.text(), value) instanceof InstanceSelector instance ? instance.id() : id(value);
+    }
+
+    /** Parses a selector, and reports errors at the position of {@code at}. */
+    Selector node(String text, YamlValue at) {
+        Selector selector = Selector.parse(text)
+                .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + advice(text.trim(), at)));
+        if (selector.isInstance()) {
+            throw at.error("'" + selector + "' is not a node; " + InstanceSelector.USES);
+        }
+        if (selector instanceof Selector.ById byId && !exists(byId.id())) {
+            throw at.error("there is no node " + byId.id() + "; brokers are 1.." + brokers + ", controllers 101.."
+                    + (100 + controllers));
+        }
+        if (selector.equals(new Selector.ByClusterRole(Selector.ClusterRole.STANDBY_CONTROLLER))) {
+            requireControllers(2, at);
+        }
+        if (selector instanceof Selector.ByPartitionRole role) {
+            requireObserved(role.partition(), at);
+        }
+        if (selector instanceof Selector.OtherThan other
+                && node(other.excluded().toString(), at).isController()) {
+            throw at.error("'" + selector + "' chooses among brokers, and '" + other.excluded() + "' is a controller");
+        }
+        return selector;
+    }
+
+    private String advice(String text, YamlValue at) {
+        if (text.equals(NameSyntax.CLIENTS)) {
+            return "clients only open connections, so for traffic to them write 'from: client' and"
+                    + " 'direction: response'";
+        }
+        if (text.startsWith(InstanceSelector.KEYWORD)) {
+            return "an instance of the application is written instance(1), instance(PROGRAM) or instance(any), and counted from 1";
+        }
+        if (text.matches("(broker|controller)-?\\d+")) {
+            return "the names are broker-1 to broker-" + brokers + ", and controller-101 to controller-"
+                    + (100 + controllers);
+        }
+        Matcher call = Pattern.compile("([^(]*)(?:\\((.*)\\))?").matcher(text);
+        String role = call.matches() ? call.group(1) : text;
+        String partition = call.matches() && call.group(2) != null && hasPartition(call.group(2))
+                ? call.group(2)
+                : partitions.stream().sorted().findFirst().orElse("orders-0");
+        Map<String, String> forms = new HashMap<>();
+        Stream.of(Selector.PartitionRole.values())
+                .map(YamlValue::keyword)
+                .forEach(keyword -> forms.put(keyword, keyword + "(" + partition + ")"));
+        Stream.of(Selector.ClusterRole.values())
+                .map(YamlValue::keyword)
+                .forEach(keyword -> forms.put(keyword, keyword));
+        if (at.path().endsWith(".from")) {
+            forms.put(NameSyntax.CLIENTS, NameSyntax.CLIENTS);
+        }
+        return Suggestion.nearest(role, forms.keySet())
+                .map(keyword -> "did you mean '" + forms.get(keyword) + "'?")
+                .orElse(Selector.FORMS + (forms.containsKey(NameSyntax.CLIENTS) ? ", or client," : "")
+                        + " was expected");
+    }
+
+    private boolean exists(int id) {
+        return switch (Node.Role.of(id)) {
+            case BROKER -> id >= 1 && id <= brokers;
+            case CONTROLLER -> id < Node.FIRST_CONTROLLER + controllers;
+            // Only the target defines its services. They are checked before the run.
+            case SERVICE ->
+                id < Node.FIRST_SERVICE + TargetFile.MAX_SERVICES
+                        || (id >= Node.FIRST_APPLICATION_SERVICE
+                                && id
+                                        < Node.FIRST_APPLICATION_SERVICE
+                                                + application
+                                                        .map(tested -> tested.services()
+                                                                .size())
+                                                        .orElse(0));
+        };
+    }
+
+    /**
+     * Reads a selector that may select only brokers.
+     *
+     * @param capability completes the error message "only brokers ..."
+     */
+    public Selector brokers(YamlValue value, String capability) {
+        Selector selector = nodes(value);
+        List<Selector> parts = selector instanceof Selector.All all ? all.parts() : List.of(selector);
+        for (Selector part : parts) {
+            if (part.isController() || part.isService()) {
+                throw value.error("'" + part + "' is a " + (part.isService() ? "service" : "controller")
+                        + "; only brokers " + capability);
+            }
+        }
+        return selector;
+    }
+
+    /** Reads a selector of the controllers to remove from the voter set. */
+    public Selector voters(YamlValue value) {
+        Selector selector = nodes(value);
+        if (!selector.isController()) {
+            throw value.error("only controllers are voters; their ids start at 101, also on combined nodes");
+        }
+        requireControllers(
+                1 + (selector instanceof Selector.All all ? all.parts().size() : 1), value);
+        return selector;
+    }
+
+    public void requireControllers(int count, YamlValue at) {
+        if (controllers < count) {
+            throw at.error("needs at least " + count + " controllers, and 'controllers' is " + controllers);
+        }
+    }
+
+    /** Reads a list of node ids. Roles are not allowed. */
+    public List<Integer> ids(YamlValue value) {
+        return value.list().stream().map(this::id).toList();
+    }
+
+    /** Reads the id of a node. A role is not allowed. */
+    public int id(YamlValue value) {
+        if (!(node(value.text(), value) instanceof Selector.ById byId)) {
+            throw value.error("the id of a node was expected");
+        }
+        return byId.id();
+    }
+
+    public static void requireDistinct(YamlValue value, List<Integer> ids) {
+        if (ids.stream().distinct().count() != ids.size()) {
+            throw value.error("a node appears twice: " + ids);
+        }
+    }
+
+    /** Reads nodes in restart order: {@code brokers}, {@code controllers}, {@code all}, or a list. */
+    public Selector restartOrder(YamlValue value) {
+        return switch (value.isList() ? "" : value.text()) {
+            case "brokers" -> Selector.All.ids(1, brokers);
+            case "controllers" -> Selector.All.ids(Node.FIRST_CONTROLLER, controllers);
+            case "all" -> allNodes();
+            default -> nodes(value);
+        };
+    }
+
+    /** Returns all nodes, controllers first: in an upgrade, they must understand the requests of upgraded brokers. */
+    private Selector allNodes() {
+        List<Selector> all = new ArrayList<>(
+                Selector.All.ids(Node.FIRST_CONTROLLER, controllers).parts());
+        all.addAll(Selector.All.ids(1, brokers).parts());
+        return new Selector.All(all);
+    }
+
+    /** Requires three nodes, the minimum for a bridge between halves or for a majority that excludes a node. */
+    public void requireThree(YamlValue value, LinkGroup links) {
+        int members = switch (links) {
+            case FETCH -> brokers;
+            case QUORUM -> controllers;
+            case NODES, CONTROLLER -> brokers + controllers;
+            case CLIENT -> throw value.error("this fault partitions nodes, so it cannot be limited to client links");
+        };
+        if (members < MIN_NODES) {
+            throw value.error("needs " + MIN_NODES + " nodes, and " + members + " have links of '"
+                    + YamlValue.keyword(links) + "'");
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.sunder.harness.fault;
+
+import io.sunder.harness.fault.Selector.ClusterRole;
+import io.sunder.harness.fault.Selector.CoordinatorRole;
+import io.sunder.harness.fault.Selector.PartitionRole;
+import io.sunder.harness.io.yaml.ChoiceSyntax;
+import io.sunder.harness.io.yaml.NamedSyntax;
+import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.Syntax;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.LinkNames;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The syntax of the names in faults and triggers. Whether a name exists depends on the scenario, so {@link
+ * ClusterNames#resolvers} checks it.
+ */
+public final class NameSyntax {
+    /** The end of a link that stands for all clients. */
+    public static final String CLIENTS = "client";
+
+    private static final String ID = "(?:broker-|controller-)?[0-9]+";
+    private static final String INSTANCE =
+            InstanceSelector.KEYWORD + "\\((?:[0-9]+|" + InstanceSelector.PROGRAM_NAME + ")\\)";
+    private static final String PARTITION_NAME = "[A-Za-z0-9._-]+-[0-9]+";
+    private static final String SELECTOR = "(?:not\\()*(?:" + ID
+            + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
+            + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
+            + "|rack|service|event)\\([^()]+\\)|"
+            + keywords(Stream.of(ClusterRole.values()).map(YamlValue::keyword)) + ")\\)*";
+
+    /** One node, by its id, its name or its role. */
+    public static final NamedSyntax NODE =
+            new NamedSyntax("node", idOr(SELECTOR, "a node").examples(examples()));
+
+    /** One node or a list of nodes. */
+    public static final Syntax NODES = new NamedSyntax("nodes", ChoiceSyntax.oneOrList(NODE));
+
+    /** One node, or one instance of the application. */
+    static final NamedSyntax NODE_OR_INSTANCE = new NamedSyntax(
+            "node-or-instance",
+            idOr(SELECTOR + "|" + INSTANCE, "a node").examples(examples("instance(1)", "instance(any)")));
+
+    /** One or more nodes, or one or more instances. */
+    public static final Syntax NODES_OR_INSTANCES =
+            new NamedSyntax("nodes-or-instances", ChoiceSyntax.oneOrList(NODE_OR_INSTANCE));
+
+    /** The sender or receiver of a message: a node that is given by its id or its name, or an instance. */
+    public static final NamedSyntax MESSAGE_END =
+            new NamedSyntax("message-end", idOr(ID + "|" + INSTANCE, "the id of a node"));
+
+    /** A node that is given by its id or its name, and not by a role. */
+    public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
+
+    /** A broker that is given by its id or its name. */
+    public static final NamedSyntax BROKER_ID =
+            new NamedSyntax("broker-id", idOr("(?:broker-)?[0-9]+", "the id of a broker"));
+
+    /** The connections that one node, or the clients, open to another node. */
+    public static final NamedSyntax LINK = new NamedSyntax(
+            "link",
+            ScalarSyntax.matching(
+                            "(?:client|" + INSTANCE + "|" + SELECTOR + ") *(?:" + LinkNames.TO + "|>) *(?:" + SELECTOR
+                                    + "|[a-z][a-z0-9_-]*)",
+                            YamlValue::text)
+                    .examples("2-to-1", "client-to-1", "follower(orders-0)-to-leader(orders-0)"));
+
+    /** A partition of the scenario's topics. */
+    public static final NamedSyntax PARTITION = new NamedSyntax(
+            "partition", ScalarSyntax.matching(PARTITION_NAME, YamlValue::text).examples("orders-0"));
+
+    /** A partition of the scenario's topics, or of an internal topic that the workload uses. */
+    public static final NamedSyntax OBSERVED_PARTITION = new NamedSyntax(
+            "observed-partition",
+            ScalarSyntax.matching(PARTITION_NAME, YamlValue::text)
+                    .examples("orders-0", "__consumer_offsets-0", "__transaction_state-0"));
+
+    private NameSyntax() {}
+
+    /** A pattern applies only to strings, so the schema also accepts a plain id. */
+    private static ScalarSyntax idOr(String regex, String expected) {
+        return new ScalarSyntax(
+                value -> {
+                    if (value.isMap() || value.isList()) {
+                        throw value.error(expected + " such as 2 or broker-2 was expected, not a "
+                                + (value.isMap() ? "mapping" : "list"));
+                    }
+                },
+                schema -> schema.put("pattern", "^(?:" + regex + ")$")
+                        .put("minimum", 1)
+                        .putArray("type")
+                        .add("integer")
+                        .add("string"));
+    }
+
+    private static String keywords(Stream<String> keywords) {
+        return keywords.collect(Collectors.joining("|"));
+    }
+
+    private static String[] examples(String... more) {
+        return Stream.of(
+                        Stream.of(PartitionRole.values()).map(role -> YamlValue.keyword(role) + "(orders-0)"),
+                        Stream.of(ClusterRole.values()).map(YamlValue::keyword),
+                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-1)"),
+                        Stream.of(more))
+                .flatMap(Function.identity())
+                .toArray(String[]::new);
+    }
+}

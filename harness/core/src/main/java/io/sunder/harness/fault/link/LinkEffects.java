@@ -1,0 +1,259 @@
+package io.sunder.harness.fault.link;
+
+import static io.sunder.harness.io.yaml.KeySyntax.key;
+
+import io.sunder.harness.fault.FaultKind;
+import io.sunder.harness.io.yaml.KeySyntax;
+import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.harness.link.Blackhole;
+import io.sunder.harness.link.Cut;
+import io.sunder.harness.link.Delay;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.link.Limit;
+import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.link.Reset;
+import io.sunder.harness.link.SlowClose;
+import io.sunder.harness.link.SmallSegments;
+import io.sunder.harness.link.Stall;
+import io.sunder.harness.link.Throttle;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Parses and writes the YAML settings of link effects. The effects themselves are in the package {@code link}. */
+public final class LinkEffects {
+    private static final int MAX_BYTES = 1 << 30;
+
+    private static final KeySyntax DIRECTION = key(
+                    "direction",
+                    ScalarSyntax.constants(Direction.class, "is not a direction"),
+                    "The affected traffic: requests go from 'from' to 'to', and responses come back.")
+            .orElse(Direction.BOTH);
+
+    /** The settings of a delay, of bytes or of frames. */
+    private static final List<KeySyntax> DELAY = List.of(
+            key("latency", ScalarSyntax.DURATION, "The added delay.").required().withSynonyms("delay", "by"),
+            key("jitter", ScalarSyntax.DURATION, "The maximum deviation from the latency.")
+                    .orElse(Duration.ZERO));
+
+    /** The {@code effect} of a network partition. */
+    static final KeySyntax PARTITION_EFFECT = key(
+                    "effect",
+                    ScalarSyntax.keywords(List.of("cut", "blackhole", "stall"), "cannot partition nodes"),
+                    "What happens to blocked traffic. With stall, it is delivered after the heal, as with TCP.")
+            .orElse("stall");
+
+    /** A kind of fault, and the writer of its effect's settings. */
+    private record Type<E extends LinkEffect>(
+            FaultKind kind, Class<E> effect, Function<E, Map<String, Object>> writer) {
+        Map<String, Object> settings(LinkEffect one) {
+            return writer.apply(effect.cast(one));
+        }
+    }
+
+    private static final List<Type<?>> TYPES = List.of(
+            new Type<>(
+                    kind("cut", "resets connections and refuses new ones", "2-to-1", List.of(), none -> new Cut())
+                            .withSynonyms("disconnect")
+                            .excludedFromRandom("random schedules isolate entire nodes instead"),
+                    Cut.class,
+                    cut -> Map.of()),
+            new Type<>(
+                    kind(
+                                    "blackhole",
+                                    "discards bytes; connections stay open until the fault ends",
+                                    "2-to-1",
+                                    List.of(),
+                                    none -> new Blackhole())
+                            .withSynonyms("timeout", "loss", "packet-loss"),
+                    Blackhole.class,
+                    blackhole -> Map.of()),
+            new Type<>(
+                    kind(
+                            "stall",
+                            "holds bytes and delivers them when the fault ends",
+                            "2-to-1",
+                            List.of(),
+                            none -> new Stall()),
+                    Stall.class,
+                    stall -> Map.of()),
+            new Type<>(
+                    FrameEffects.delay(
+                                    kind(
+                                            "delay",
+                                            "delays bytes: latency, jitter; with api, only chosen requests or responses",
+                                            "{link: 2-to-1, latency: 80ms, jitter: 40ms}",
+                                            DELAY,
+                                            LinkEffects::delay),
+                                    DELAY)
+                            .withSynonyms("latency", "lag", "slow", "jitter"),
+                    Delay.class,
+                    delay -> YamlMapping.of("latency", delay.latency(), "jitter", delay.jitter())),
+            new Type<>(
+                    kind(
+                                    "throttle",
+                                    "limits the bandwidth: kilobytes-per-second",
+                                    "{link: 2-to-1, kilobytes-per-second: 20}",
+                                    List.of(key(
+                                                    "kilobytes-per-second",
+                                                    ScalarSyntax.integer(0, MAX_BYTES),
+                                                    "The limit for each connection. With 0, the fault is a stall.")
+                                            .required()
+                                            .withSynonyms("rate", "bandwidth")),
+                                    LinkEffects::throttle)
+                            .withSynonyms("bandwidth"),
+                    Throttle.class,
+                    throttle -> YamlMapping.of("kilobytes-per-second", throttle.kilobytesPerSecond())),
+            new Type<>(
+                    kind(
+                            "slice",
+                            "splits traffic into small pieces: average-bytes, variation-bytes, pause",
+                            "{link: 2-to-1, average-bytes: 64, variation-bytes: 8, pause: 2ms}",
+                            List.of(
+                                    key("average-bytes", ScalarSyntax.integer(1, MAX_BYTES), "The size of a piece.")
+                                            .required(),
+                                    key("variation-bytes", ScalarSyntax.integer(0, MAX_BYTES), "Its variation.")
+                                            .orElse(0),
+                                    key("pause", ScalarSyntax.DURATION, "The pause after each piece.")
+                                            .orElse("1ms")),
+                            LinkEffects::slice),
+                    SmallSegments.class,
+                    slice -> YamlMapping.of(
+                            "average-bytes", slice.averageBytes(),
+                            "variation-bytes", slice.variationBytes(),
+                            "pause", slice.pause())),
+            new Type<>(
+                    kind(
+                                    "slow-close",
+                                    "delays the closing of connections: delay",
+                                    "{link: 2-to-1, delay: 3s}",
+                                    List.of(key("delay", ScalarSyntax.DURATION, "The delay of each close.")
+                                            .required()),
+                                    entries -> new SlowClose(entries.duration("delay")))
+                            .excludedFromRandom(
+                                    "it rarely has an effect, since connections seldom close during a short fault"),
+                    SlowClose.class,
+                    slowClose -> YamlMapping.of("delay", slowClose.delay())),
+            new Type<>(
+                    kind(
+                                    "limit",
+                                    "closes a connection after a number of bytes: bytes",
+                                    "{link: 2-to-1, bytes: 10000000000}",
+                                    List.of(key("bytes", ScalarSyntax.integer(0, Long.MAX_VALUE), "The bytes to pass.")
+                                            .required()),
+                                    entries -> new Limit(entries.number("bytes")))
+                            .withSynonyms("limit_data")
+                            .excludedFromRandom("resets already cover closed connections"),
+                    Limit.class,
+                    limit -> YamlMapping.of("bytes", limit.bytes())),
+            new Type<>(
+                    kind(
+                                    "reset",
+                                    "resets connections some time after bytes arrive: after",
+                                    "{link: 2-to-1, after: 1s}",
+                                    List.of(key("after", ScalarSyntax.DURATION, "The time until the reset.")
+                                            .orElse(Duration.ZERO)),
+                                    entries -> new Reset(entries.duration("after")))
+                            .withSynonyms("reset_peer"),
+                    Reset.class,
+                    reset -> YamlMapping.of("after", reset.after())));
+
+    public static final List<FaultKind> KINDS = Stream.concat(
+                    TYPES.stream().map(Type::kind), FrameEffects.KINDS.stream())
+            .map(kind -> kind.inFamily(LinkInjection.FAMILY))
+            .toList();
+
+    private LinkEffects() {}
+
+    /** Returns a kind of fault that applies an effect to the byte stream of links. */
+    private static FaultKind kind(
+            String name,
+            String description,
+            String example,
+            List<KeySyntax> settings,
+            Function<Entries, LinkEffect> reader) {
+        return FaultKind.of(
+                name,
+                description,
+                example,
+                LinkFault.LINKS.and(List.of(DIRECTION)).and(settings),
+                (entries, names) -> new LinkFault(
+                        reader.apply(entries),
+                        entries.constant("direction", Direction.class),
+                        LinkFault.links(entries, names)));
+    }
+
+    /** Returns the kind of fault that has this effect. */
+    static FaultKind kindOf(LinkEffect effect) {
+        return KINDS.stream()
+                .filter(kind -> kind.name().equals(effect.kind()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the effect's direction and settings, for writing. */
+    static Map<String, Object> settings(LinkEffect effect, Direction direction) {
+        if (effect instanceof FrameEffect onFrames) {
+            return FrameEffects.settings(onFrames, direction);
+        }
+        Map<String, Object> settings = YamlMapping.of("direction", YamlMapping.unless(Direction.BOTH, direction));
+        settings.putAll(type(effect.kind()).settings(effect));
+        return settings;
+    }
+
+    private static Type<?> type(String name) {
+        return TYPES.stream()
+                .filter(type -> type.kind().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static Delay delay(Entries entries) {
+        YamlValue latency = entries.required("latency");
+        if (latency.duration().toMillis() < 1) {
+            throw latency.error("at least 1ms was expected");
+        }
+        Duration spread = entries.duration("jitter");
+        if (spread.compareTo(latency.duration()) > 0) {
+            throw entries.required("jitter").error("must not exceed the latency");
+        }
+        return new Delay(latency.duration(), spread);
+    }
+
+    private static SmallSegments slice(Entries entries) {
+        int average = entries.integer("average-bytes");
+        int variation = entries.integer("variation-bytes");
+        if (variation >= average) {
+            throw entries.required("variation-bytes").error("must be less than average-bytes");
+        }
+        return new SmallSegments(average, variation, entries.duration("pause"));
+    }
+
+    /** Reads the key {@link #PARTITION_EFFECT}. */
+    static LinkEffect partitionEffect(Entries entries) {
+        return switch (entries.text("effect")) {
+            case "cut" -> new Cut();
+            case "blackhole" -> new Blackhole();
+            default -> new Stall();
+        };
+    }
+
+    /** Rejects {@code cut} for faults that block only one direction. */
+    static void requireOneWay(LinkEffect effect, Entries entries) {
+        if (effect instanceof Cut) {
+            throw entries.required("effect").error("cut blocks both directions; stall or blackhole was expected");
+        }
+    }
+
+    /** Toxiproxy's users stop a link with a bandwidth of 0. That toxic drops no bytes, and closes no connection. */
+    private static LinkEffect throttle(Entries entries) {
+        long rate = entries.number("kilobytes-per-second");
+        return rate == 0 ? new Stall() : new Throttle(rate);
+    }
+}

@@ -1,0 +1,223 @@
+package io.sunder.harness.fault.link;
+
+import io.sunder.harness.broker.Capability;
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.Node.Role;
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.FaultContext;
+import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.LinkGroup;
+import io.sunder.harness.fault.PartitionTraffic;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Requirement;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.link.AppliedEffect;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.event.FaultEffects;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Applies one effect to several links, each in its own direction. The witness combines the links' byte counters. */
+final class LinkInjection implements Injection {
+    /** The name under which a target declares its support for all faults on links. */
+    static final String FAMILY = "links";
+
+    static final PossibleEffects EFFECTS =
+            PossibleEffects.of(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.EXIT);
+
+    private final LinkMesh mesh;
+    private final Map<LinkId, Direction> links;
+    private final LinkEffect effect;
+    private final Set<String> controllers;
+    private final Map<String, String> services;
+    private final List<AppliedEffect> applied = new ArrayList<>();
+
+    /** The traffic that the fault must affect; empty if any traffic is a witness. */
+    private Optional<PartitionTraffic> aim = Optional.empty();
+
+    /** The links that carried that traffic at some time before the heal. */
+    private final Set<LinkId> hit = new TreeSet<>();
+
+    private boolean healed;
+
+    private LinkInjection(BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
+        this.mesh = mesh;
+        this.links = links;
+        this.effect = effect;
+        this.services = cluster.nodes().stream()
+                .filter(node -> node.role() == Role.SERVICE)
+                .collect(Collectors.toMap(
+                        node -> Integer.toString(node.id()), Node::name, (one, other) -> one, HashMap::new));
+        services.putAll(mesh.services());
+        this.controllers = cluster.nodes().stream()
+                .filter(node -> node.role() == Role.CONTROLLER)
+                .map(node -> Integer.toString(node.id()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Decides whether traffic from a sender to a receiver is blocked. */
+    @FunctionalInterface
+    interface BlockedTraffic {
+        boolean test(String receiver, String sender);
+    }
+
+    /** Returns the links that a fault requires. {@code ofControllers} is whether any of them start at a controller. */
+    static List<Requirement> requirements(Fault fault, boolean ofControllers) {
+        List<Requirement> all = new ArrayList<>(List.of(new Requirement.Has(Capability.LINKS)));
+        if (!fault.onClientLinks().equals(Optional.of(fault))
+                && fault.selectors().stream().noneMatch(Selector::isService)) {
+            all.add(new Requirement.Has(Capability.NODE_LINKS));
+        }
+        if (ofControllers) {
+            all.add(new Requirement.Has(Capability.CONTROLLER_LINKS));
+        }
+        return all;
+    }
+
+    /** Applies the fault's effect and direction to the chosen links. Returns empty if there are none. */
+    static Optional<Injection> ofLinkFault(
+            BrokerCluster cluster, LinkMesh mesh, Predicate<LinkId> chosen, LinkFault fault) {
+        Map<LinkId, Direction> links = new TreeMap<>();
+        mesh.links().stream().filter(chosen).forEach(link -> links.put(link, fault.direction()));
+        return of(cluster, mesh, links, fault.effect());
+    }
+
+    /**
+     * Applies an effect to the links of a group that carry blocked traffic. Requests travel to the link's destination
+     * and responses to its source, so one or both directions may be affected.
+     */
+    static Optional<Injection> networkPartition(
+            FaultContext context, BlockedTraffic blocked, Predicate<LinkId> group, LinkEffect effect) {
+        Map<LinkId, Direction> links = new TreeMap<>();
+        for (LinkId link : context.mesh().links()) {
+            boolean requests = blocked.test(context.machine(link.to()), link.from());
+            boolean responses = blocked.test(link.from(), context.machine(link.to()));
+            if (group.test(link) && (requests || responses)) {
+                links.put(
+                        link,
+                        requests && responses ? Direction.BOTH : requests ? Direction.REQUEST : Direction.RESPONSE);
+            }
+        }
+        return of(context.cluster(), context.mesh(), links, effect);
+    }
+
+    private static Optional<Injection> of(
+            BrokerCluster cluster, LinkMesh mesh, Map<LinkId, Direction> links, LinkEffect effect) {
+        return links.isEmpty() ? Optional.empty() : Optional.of(new LinkInjection(cluster, mesh, links, effect));
+    }
+
+    @Override
+    public void aimAt(PartitionTraffic traffic) {
+        aim = Optional.of(traffic);
+        observeRoles();
+    }
+
+    private void observeRoles() {
+        if (!healed) {
+            aim.ifPresent(
+                    traffic -> links.keySet().stream().filter(traffic::uses).forEach(hit::add));
+        }
+    }
+
+    /** Returns the affected links and the affected direction of each. */
+    Map<LinkId, Direction> links() {
+        return Collections.unmodifiableMap(links);
+    }
+
+    @Override
+    public List<String> targets() {
+        return links.keySet().stream().map(this::name).toList();
+    }
+
+    private String name(LinkId link) {
+        return link.from() + ">" + services.getOrDefault(link.to(), link.to());
+    }
+
+    @Override
+    public FaultEffects effects() {
+        // The links of instances excuse nothing that Sunder's clients observe.
+        List<String> disrupted = links.keySet().stream()
+                .filter(link -> !link.isFromInstance())
+                .map(this::name)
+                .toList();
+        FaultEffects disruption = effect.disruptsLink()
+                ? Effect.PARTITION.on(disrupted).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
+                : FaultEffects.NONE;
+        return disruption.and(Effect.EXIT.on(misledByController()));
+    }
+
+    /** Returns the nodes that receive injected errors from a controller. A node may treat such an error as fatal. */
+    private List<Integer> misledByController() {
+        boolean injectsErrors = effect instanceof FrameEffect frames && frames.action() == FrameEffect.Action.ERROR;
+        return links.keySet().stream()
+                .filter(link -> injectsErrors && controllers.contains(link.to()))
+                .map(link -> Integer.valueOf(link.from()))
+                .toList();
+    }
+
+    /** Returns the brokers that lose contact with a controller. Links between controllers do not count. */
+    private List<Integer> isolatedFromController() {
+        Set<Integer> brokers = new TreeSet<>();
+        for (LinkId link : links.keySet()) {
+            boolean toController = controllers.contains(link.to());
+            if (controllers.isEmpty() && LinkGroup.FETCH.contains(link)) {
+                // Without dedicated controllers, any broker may be the controller.
+                brokers.add(Integer.valueOf(link.from()));
+                brokers.add(Integer.valueOf(link.to()));
+            } else if (!services.containsKey(link.to()) && controllers.contains(link.from()) != toController) {
+                brokers.add(Integer.valueOf(toController ? link.from() : link.to()));
+            }
+        }
+        return List.copyOf(brokers);
+    }
+
+    @Override
+    public void start() {
+        links.forEach((link, direction) ->
+                mesh.ports(link).forEach(port -> applied.add(mesh.apply(port, effect, direction))));
+    }
+
+    @Override
+    public Optional<String> witness() {
+        observeRoles();
+        String proofs = applied.stream()
+                .filter(one -> aim.isEmpty() || hit.contains(one.link().withoutPort()))
+                .flatMap(one -> one.witness().stream()
+                        .map(proof -> links.size() == 1 ? proof : LinkNames.printed(name(one.link())) + ": " + proof))
+                .collect(Collectors.joining("; "));
+        return proofs.isEmpty() ? Optional.empty() : Optional.of(proofs);
+    }
+
+    /** Returns whether any link has a witness, whichever partitions it carries. */
+    boolean hasAffectedTraffic() {
+        return applied.stream().anyMatch(one -> one.witness().isPresent());
+    }
+
+    @Override
+    public Optional<String> whyNoWitness() {
+        return aim.filter(traffic -> hit.isEmpty() || (witness().isEmpty() && hasAffectedTraffic()))
+                .map(PartitionTraffic::describeMiss);
+    }
+
+    @Override
+    public void heal() {
+        healed = true;
+        Injection.healEach(applied, AppliedEffect::heal);
+    }
+}

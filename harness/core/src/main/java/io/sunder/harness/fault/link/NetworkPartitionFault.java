@@ -1,0 +1,178 @@
+package io.sunder.harness.fault.link;
+
+import static io.sunder.harness.io.yaml.KeySyntax.key;
+
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.Declaration;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.FaultContext;
+import io.sunder.harness.fault.FaultKind;
+import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.LinkGroup;
+import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.fault.PartitionTraffic;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.yaml.KeySyntax;
+import io.sunder.harness.io.yaml.MappingSyntax;
+import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.harness.link.LinkEffect;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * Applies an effect to all links between a group of nodes and the other nodes.
+ *
+ * @param shape whether the fault is written as {@code isolate} or as {@code halves}
+ * @param group the nodes on one side of the partition
+ * @param clients whether the group's client links are also affected
+ * @param flow the affected direction across the partition, regardless of which side opened the connection
+ * @param links the links that may be affected
+ */
+public record NetworkPartitionFault(
+        Shape shape, Selector group, LinkEffect effect, boolean clients, Flow flow, LinkGroup links) implements Fault {
+    private static final KeySyntax DIRECTION = key(
+                    "direction",
+                    ScalarSyntax.constants(Flow.class, "is not a direction of a group"),
+                    "The blocked traffic: to the nodes, from them, or both, no matter who opened the connection.")
+            .orElse(Flow.BOTH);
+    private static final FaultKind ISOLATE = FaultKind.of(
+                    "isolate",
+                    "blocks all links between a node and the other nodes",
+                    "{node: follower(orders-1), effect: cut, clients: true}",
+                    MappingSyntax.withShorthand(
+                            key("node", NameSyntax.NODES, "The nodes to isolate.")
+                                    .required()
+                                    .withSynonyms("nodes"),
+                            LinkEffects.PARTITION_EFFECT,
+                            key("clients", ScalarSyntax.BOOLEAN, "Whether the clients are blocked too."),
+                            DIRECTION,
+                            LinkGroup.PARTITIONED),
+                    NetworkPartitionFault::readIsolate)
+            .inFamily(LinkInjection.FAMILY)
+            .withSynonyms("partition", "network-partition", "disconnect");
+
+    private static final FaultKind HALVES = FaultKind.of(
+                    "halves",
+                    "blocks all links between two groups of nodes",
+                    "{side: [1, 101], effect: stall, direction: out, links: controller}",
+                    MappingSyntax.withShorthand(
+                            key("side", NameSyntax.NODES, "The nodes on one side.")
+                                    .required()
+                                    .withSynonyms("nodes"),
+                            LinkEffects.PARTITION_EFFECT,
+                            DIRECTION,
+                            LinkGroup.PARTITIONED),
+                    NetworkPartitionFault::readHalves)
+            .inFamily(LinkInjection.FAMILY)
+            .withSynonyms("partition", "network-partition", "split", "split-brain");
+
+    public static final List<FaultKind> KINDS = List.of(ISOLATE, HALVES);
+
+    /** The form in which the fault is written. */
+    public enum Shape {
+        ISOLATE,
+        HALVES
+    }
+
+    /** The affected direction, relative to the group. */
+    public enum Flow {
+        /** Inbound: the group can send but not receive. */
+        IN,
+        /** Outbound: the group can receive but not send. */
+        OUT,
+        /** Both directions. */
+        BOTH
+    }
+
+    /** Returns a fault that isolates nodes from all other nodes in both directions. */
+    public static NetworkPartitionFault isolate(Selector nodes, LinkEffect effect, boolean clients) {
+        return new NetworkPartitionFault(Shape.ISOLATE, nodes, effect, clients, Flow.BOTH, LinkGroup.NODES);
+    }
+
+    private static Fault readIsolate(Entries entries, ClusterNames names) {
+        boolean clients = entries.flag("clients");
+        if (clients && entries.has("links")) {
+            throw entries.required("links")
+                    .error("cannot be combined with 'clients'; only one of them may select the links");
+        }
+        return read(Shape.ISOLATE, names.nodes(entries.required("node")), clients, entries);
+    }
+
+    private static Fault readHalves(Entries entries, ClusterNames names) {
+        return read(Shape.HALVES, names.nodes(entries.required("side")), false, entries);
+    }
+
+    private static Fault read(Shape shape, Selector group, boolean clients, Entries entries) {
+        LinkEffect effect = LinkEffects.partitionEffect(entries);
+        Flow flow = entries.constant("direction", Flow.class);
+        if (flow != Flow.BOTH) {
+            LinkEffects.requireOneWay(effect, entries);
+        }
+        return new NetworkPartitionFault(shape, group, effect, clients, flow, LinkGroup.of(entries));
+    }
+
+    @Override
+    public FaultKind kind() {
+        return switch (shape) {
+            case ISOLATE -> ISOLATE;
+            case HALVES -> HALVES;
+        };
+    }
+
+    @Override
+    public Object yaml() {
+        Optional<Object> nodes = Optional.of(group.yaml());
+        return YamlMapping.of(
+                "node", nodes.filter(any -> shape == Shape.ISOLATE),
+                "side", nodes.filter(any -> shape == Shape.HALVES),
+                "effect", effect.kind(),
+                "clients", YamlMapping.unless(false, clients),
+                "direction", YamlMapping.unless(Flow.BOTH, flow),
+                "links", YamlMapping.unless(LinkGroup.NODES, links));
+    }
+
+    @Override
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new NetworkPartitionFault(shape, replacement.apply(group), effect, clients, flow, links);
+    }
+
+    @Override
+    public Optional<Fault> onClientLinks() {
+        return Optional.of(
+                links == LinkGroup.CLIENT
+                        ? this
+                        : new NetworkPartitionFault(Shape.ISOLATE, group, effect, true, flow, LinkGroup.NODES));
+    }
+
+    /** The group of {@code halves} is not unreachable: it may be the majority, which continues to work. */
+    @Override
+    public Declaration declaration() {
+        List<String> aim = links.endsAtBrokers() ? PartitionTraffic.aimedAtBy(selectors()) : List.of();
+        return new Declaration(
+                LinkInjection.requirements(this, links == LinkGroup.QUORUM),
+                LinkInjection.EFFECTS
+                        .withIf(shape == Shape.ISOLATE, new PossibleEffects.Unreachable(group))
+                        .withIf(!aim.isEmpty(), new PossibleEffects.Traffic(aim)),
+                List.of());
+    }
+
+    @Override
+    public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        Set<String> inside = context.machines(group);
+        return LinkInjection.networkPartition(
+                context,
+                (receiver, sender) -> switch (flow) {
+                    case IN -> inside.contains(receiver) && !inside.contains(sender);
+                    case OUT -> !inside.contains(receiver) && inside.contains(sender);
+                    case BOTH -> inside.contains(receiver) != inside.contains(sender);
+                },
+                link -> links.contains(link) || (clients && LinkGroup.CLIENT.contains(link)),
+                effect);
+    }
+}

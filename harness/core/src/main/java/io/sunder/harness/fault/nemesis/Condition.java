@@ -1,0 +1,332 @@
+package io.sunder.harness.fault.nemesis;
+
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.FaultException;
+import io.sunder.harness.fault.Roles;
+import io.sunder.harness.io.yaml.YamlMapping;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** A condition of a run that can trigger a fault. {@code toString} describes it for messages. */
+public sealed interface Condition
+        permits Condition.Acked,
+                Condition.IsrShrunk,
+                Condition.IsrRestored,
+                Condition.LeaderChanged,
+                Condition.Lag,
+                Condition.Injected,
+                Condition.Witnessed,
+                Condition.Healed,
+                Condition.AllHealed,
+                EventCondition {
+    /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
+    Map<String, Object> yaml();
+
+    /** Returns the id of the fault that this condition refers to, if any. */
+    default Optional<String> awaitedFault() {
+        return Optional.empty();
+    }
+
+    /** Starts watching the condition. Changes are relative to the state that is first observed. */
+    Watch watch(RunState run);
+
+    /** Polls a condition. Not thread-safe. */
+    @FunctionalInterface
+    interface Watch {
+        /** Returns a description of the observation if the condition holds now. */
+        Optional<String> poll();
+
+        /** Returns whether the next poll is due at once, because the awaited step has occurred. Does not block. */
+        default boolean hasFired() {
+            return false;
+        }
+
+        /**
+         * Returns the fault with the nodes of the observed event in place of each {@code event(ROLE)}.
+         *
+         * @throws FaultException if the event has no node in such a role
+         */
+        default Fault aim(Fault fault, Supplier<RandomGenerator> random) {
+            return fault;
+        }
+
+        /** Stops watching, and releases a message that waits for the injection. Idempotent. */
+        default void close() {}
+    }
+
+    /**
+     * The state of a run that conditions can observe.
+     *
+     * @param faults looks up a fault by id; returns empty while the fault is waiting
+     * @param waiting tests without a lock whether the fault with an id is waiting
+     * @param allHealed tests whether {@link AllHealed} holds
+     */
+    record RunState(
+            Roles roles,
+            RunProgress progress,
+            Function<String, Optional<InjectedFault>> faults,
+            Predicate<String> waiting,
+            BooleanSupplier allHealed,
+            NemesisClock clock) {
+        /** Returns whether the fault with this id has ended without being injected. */
+        boolean wasSkipped(String id) {
+            return faults.apply(id).filter(found -> found.fault().isEmpty()).isPresent();
+        }
+
+        private Optional<InjectedFault> injected(String id) {
+            return faults.apply(id).filter(found -> found.fault().isPresent());
+        }
+
+        /** Requires known replicas, because a partition that no broker describes may still have a leader. */
+        private boolean isLeaderless(String partition) {
+            return !roles.replicas(partition).isEmpty()
+                    && roles.leader(partition).isEmpty();
+        }
+
+        /** Requires a leader, because the ISR is unknown without one. */
+        private boolean isShrunk(String partition) {
+            return roles.leader(partition).isPresent()
+                    && roles.isr(partition).size() < roles.replicas(partition).size();
+        }
+    }
+
+    /** At least this many sends have been acknowledged since the start of the workload. */
+    record Acked(long sends) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("acked", sends);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> {
+                long now = run.progress().acknowledged();
+                return now >= sends ? Optional.of(now + " sends are acknowledged") : Optional.empty();
+            };
+        }
+
+        @Override
+        public String toString() {
+            return sends + " acknowledged sends";
+        }
+    }
+
+    /** The partition has a leader, and its ISR is smaller than its replica set. */
+    record IsrShrunk(String partition) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("isr-shrunk", partition);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> run.isShrunk(partition)
+                    ? Optional.of(
+                            "the ISR of " + partition + " is " + run.roles().isr(partition))
+                    : Optional.empty();
+        }
+
+        @Override
+        public String toString() {
+            return "a shrunk ISR of " + partition;
+        }
+    }
+
+    /** All replicas are in sync again, after the partition was observed with a shrunk ISR or without a leader. */
+    record IsrRestored(String partition) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("isr-restored", partition);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            AtomicBoolean shrunkBefore = new AtomicBoolean();
+            return () -> {
+                if (run.isShrunk(partition) || run.isLeaderless(partition)) {
+                    shrunkBefore.set(true);
+                    return Optional.empty();
+                }
+                List<Integer> isr = run.roles().isr(partition);
+                boolean fullyReplicated = run.roles().leader(partition).isPresent()
+                        && !isr.isEmpty()
+                        && isr.size() == run.roles().replicas(partition).size();
+                return shrunkBefore.get() && fullyReplicated
+                        ? Optional.of("the ISR of " + partition + " is " + isr + " again")
+                        : Optional.empty();
+            };
+        }
+
+        @Override
+        public String toString() {
+            return "a restored ISR of " + partition;
+        }
+    }
+
+    /** The partition's leader differs from the first leader that was observed. */
+    record LeaderChanged(String partition) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("leader-changed", partition);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            AtomicReference<OptionalInt> first = new AtomicReference<>(OptionalInt.empty());
+            return () -> {
+                OptionalInt now = run.roles().leader(partition);
+                if (now.isEmpty() || first.get().isEmpty()) {
+                    first.compareAndSet(OptionalInt.empty(), now);
+                    return Optional.empty();
+                }
+                return now.equals(first.get())
+                        ? Optional.empty()
+                        : Optional.of(partition + " is led by " + now.getAsInt() + ", initially by "
+                                + first.get().getAsInt());
+            };
+        }
+
+        @Override
+        public String toString() {
+            return "a new leader of " + partition;
+        }
+    }
+
+    /**
+     * A follower lags by more than {@code over} records; an empty {@code replica} means any follower. The lag of a
+     * follower that is down is computed from its last reported end offset.
+     */
+    record Lag(String partition, OptionalInt replica, long over) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            Optional<Integer> id = replica.stream().boxed().findFirst();
+            return YamlMapping.of("lag", YamlMapping.of("partition", partition, "over", over, "replica", id));
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> {
+                OptionalInt leader = run.roles().leader(partition);
+                return run.roles().replicas(partition).stream()
+                        .filter(id -> leader.isPresent() && id != leader.getAsInt())
+                        .filter(id -> replica.isEmpty() || replica.getAsInt() == id)
+                        .filter(id -> run.progress().lag(partition, id).orElse(0) > over)
+                        .findFirst()
+                        .map(id -> "broker-" + id + " lags by "
+                                + run.progress().lag(partition, id).orElse(0) + " records of " + partition);
+            };
+        }
+
+        @Override
+        public String toString() {
+            return "a lag of more than " + over + " records of "
+                    + (replica.isPresent() ? "broker-" + replica.getAsInt() : "a follower") + " of " + partition;
+        }
+    }
+
+    /** The injection of another fault of the schedule has begun. */
+    record Injected(String fault) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("injected", fault);
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return new Watch() {
+                @Override
+                public Optional<String> poll() {
+                    return run.injected(fault).map(injected -> fault + " is injected");
+                }
+
+                @Override
+                public boolean hasFired() {
+                    return !run.waiting().test(fault);
+                }
+            };
+        }
+
+        @Override
+        public String toString() {
+            return "the injection of " + fault;
+        }
+    }
+
+    /** Another fault of the schedule has a witness. On a busy machine, this can be seconds after it was due. */
+    record Witnessed(String fault) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("witnessed", fault);
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> run.injected(fault).flatMap(InjectedFault::witness).map(text -> fault + " has taken effect");
+        }
+
+        @Override
+        public String toString() {
+            return "the witness of " + fault;
+        }
+    }
+
+    /** Another fault of the schedule has been injected and healed. */
+    record Healed(String fault) implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("healed", fault);
+        }
+
+        @Override
+        public Optional<String> awaitedFault() {
+            return Optional.of(fault);
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> run.injected(fault).flatMap(InjectedFault::ended).map(end -> fault + " is healed");
+        }
+
+        @Override
+        public String toString() {
+            return "the heal of " + fault;
+        }
+    }
+
+    /** All faults have been healed or skipped, except those that wait for this condition, directly or through others. */
+    record AllHealed() implements Condition {
+        @Override
+        public Map<String, Object> yaml() {
+            return YamlMapping.of("faults", "healed");
+        }
+
+        @Override
+        public Watch watch(RunState run) {
+            return () -> run.allHealed().getAsBoolean() ? Optional.of("all other faults are healed") : Optional.empty();
+        }
+
+        @Override
+        public String toString() {
+            return "the heal of all other faults";
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.sunder.harness.fault.random;
+
+import static org.apache.commons.lang3.ObjectUtils.max;
+import static org.apache.commons.lang3.ObjectUtils.min;
+
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.InstanceSelector;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.Selector.PartitionRole;
+import io.sunder.harness.fault.link.LinkFault;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.Condition;
+import io.sunder.harness.fault.nemesis.EventCondition;
+import io.sunder.harness.fault.nemesis.EventFilter;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.node.KillFault;
+import io.sunder.harness.fault.node.PauseFault;
+import io.sunder.harness.fault.node.StopFault;
+import io.sunder.harness.link.Blackhole;
+import io.sunder.harness.link.Direction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Spreads faults from the {@link FaultTemplates} over a run. Bursts, steady phases and quiet periods alternate, and
+ * each phase has its own mix of kinds. A fault that disables a leader or its followers often triggers a second fault,
+ * because replication is most fragile just after an election or an ISR shrink. All faults are optional, since a random
+ * fault may have no effect.
+ */
+public final class RandomSchedule {
+    private static final Duration MIN_DURATION = Duration.ofMillis(300);
+
+    /** Time for which a broker that lost data still counts as unavailable after its restart, while it catches up. */
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(4);
+
+    /** The default interval of a consumer's automatic commits. */
+    private static final Duration MAX_EVENT_WAIT = Duration.ofSeconds(5);
+
+    private static final int MAX_CONCURRENT_FAULTS = 3;
+    private static final double FOLLOW_UP_PROBABILITY = 0.4;
+
+    /** Probability that a fault may disable more than a minority of brokers, so that no write can be acknowledged. */
+    private static final double MAJORITY_LOSS_PROBABILITY = 0.15;
+
+    private final List<String> partitions;
+    private final Duration interval;
+    private final Duration latestStart;
+    private final List<NemesisKind> kinds;
+    private final RandomDraws draws;
+    private final int minority;
+    private final List<FaultSpec> faults = new ArrayList<>();
+    private final List<Duration> healTimes = new ArrayList<>();
+
+    /** The times at which disabled brokers are available again. */
+    private final List<Duration> recoveryTimes = new ArrayList<>();
+
+    private int count;
+
+    private RandomSchedule(
+            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
+        this.partitions = List.copyOf(partitions);
+        this.interval = nemesis.interval();
+        this.latestStart = timeLimit.minus(NemesisSpec.MARGIN);
+        this.kinds = nemesis.kinds();
+        this.draws = new RandomDraws(random);
+        this.minority = Math.max(1, (brokers - 1) / 2);
+    }
+
+    /**
+     * Draws a schedule. Equal arguments give equal schedules.
+     *
+     * @param partitions the partitions to target, as {@code topic-number}
+     * @param timeLimit the duration of the run; it must leave room for faults ({@link NemesisSpec#timeLimitProblem})
+     */
+    public static List<FaultSpec> draw(
+            NemesisSpec nemesis, List<String> partitions, int brokers, Duration timeLimit, RandomGenerator random) {
+        return new RandomSchedule(nemesis, partitions, brokers, timeLimit, random).draw();
+    }
+
+    private List<FaultSpec> draw() {
+        Duration now = NemesisSpec.MARGIN;
+        while (now.compareTo(latestStart) < 0) {
+            boolean quiet = draws.happens(0.2);
+            if (quiet && !faults.isEmpty()) {
+                now = now.plus(draws.between(interval, interval.multipliedBy(3)));
+            } else {
+                boolean burst = !quiet && draws.happens(0.5);
+                Duration end = now.plus(draws.between(interval.multipliedBy(2), interval.multipliedBy(6)));
+                now = addPhase(now, min(end, latestStart), burst ? interval.dividedBy(3) : interval);
+            }
+        }
+        return faults;
+    }
+
+    /** Adds faults with a new mix of kinds, in which one kind is favoured. Returns the end of the phase. */
+    private Duration addPhase(Duration from, Duration until, Duration meanGap) {
+        double[] weights = draws.generator().doubles(kinds.size()).toArray();
+        weights[draws.generator().nextInt(weights.length)]++;
+        Duration now = from;
+        while (now.compareTo(until) < 0) {
+            if (countAfter(healTimes, now) < MAX_CONCURRENT_FAULTS) {
+                NemesisKind kind = kinds.get(draws.index(weights));
+                if (!kind.disablesBrokers()
+                        || countAfter(recoveryTimes, now) < minority
+                        || draws.happens(MAJORITY_LOSS_PROBABILITY)) {
+                    addFault(now, kind);
+                }
+            }
+            now = now.plus(
+                    draws.between(meanGap.dividedBy(2), meanGap.multipliedBy(3).dividedBy(2)));
+        }
+        return now;
+    }
+
+    private static long countAfter(List<Duration> times, Duration now) {
+        return times.stream().filter(time -> time.compareTo(now) > 0).count();
+    }
+
+    private void addFault(Duration at, NemesisKind kind) {
+        String partition = draws.elementOf(partitions);
+        FaultChain.Step drawn = draw(kind, partition, draws);
+        Fault fault = drawn.fault();
+        String id = "n" + ++count;
+        add(id, drawn.event().map(event -> atEvent(event, at)).orElse(new Anchor.At(at)), at, fault, kind);
+        if (kind == NemesisKind.THROTTLE) {
+            // In-sync replicas are never throttled, so a follower has to fall behind first.
+            Fault lag = LinkFault.between(
+                    new Blackhole(),
+                    Direction.BOTH,
+                    new Selector.ByPartitionRole(PartitionRole.ISR_FOLLOWER, partition),
+                    new Selector.ByPartitionRole(PartitionRole.LEADER, partition));
+            add(id + "-behind", new Anchor.At(at.plus(MIN_DURATION)), at.plus(MIN_DURATION), lag, kind);
+        }
+        Optional<Selector> unreachable = fault.declaration()
+                .effects()
+                .details(PossibleEffects.Unreachable.class)
+                .map(PossibleEffects.Unreachable::nodes)
+                .findFirst();
+        if (unreachable.orElse(null) instanceof Selector.ByPartitionRole disabled
+                && draws.happens(FOLLOW_UP_PROBABILITY)) {
+            addFollowUp(id + "-then", partition, at, disabled.role());
+        }
+    }
+
+    /** Returns an anchor for the first event from a time on. The application may never cause it, so the wait is bounded. */
+    private Anchor atEvent(EventFilter event, Duration from) {
+        Duration maxWait = min(MAX_EVENT_WAIT, latestStart.minus(from));
+        EventCondition condition = new EventCondition(event, 1, Optional.empty(), Optional.of(maxWait));
+        return new Anchor.On(condition, from, Duration.ZERO, latestStart.plus(NemesisSpec.MARGIN.dividedBy(2)));
+    }
+
+    /**
+     * Adds a fault that waits for the effect of the previous one, an election or an ISR shrink. It targets the new
+     * leader, or the last ISR member, which may hold the only copy of some records.
+     */
+    private void addFollowUp(String id, String partition, Duration at, PartitionRole disabled) {
+        Selector victim = new Selector.ByPartitionRole(
+                disabled == PartitionRole.FOLLOWERS ? PartitionRole.LAST_IN_ISR : PartitionRole.LEADER, partition);
+        NemesisKind kind = draws.elementOf(kinds);
+        Fault fault = switch (kind) {
+            case KILL -> new KillFault(victim);
+            case STOP -> new StopFault(victim);
+            case PAUSE -> new PauseFault(victim);
+            case INSTANCE -> new KillFault(InstanceSelector.ANY);
+            default -> draw(kind, partition, draws).fault();
+        };
+        Condition trigger = switch (disabled) {
+            case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);
+            case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(partition);
+        };
+        Duration delay = draws.between(Duration.ZERO, NemesisSpec.MARGIN);
+        add(id, new Anchor.On(trigger, at, delay, min(at.plusSeconds(12), latestStart)), at, fault, kind);
+    }
+
+    private void add(String id, Anchor anchor, Duration expectedStart, Fault fault, NemesisKind kind) {
+        Duration duration = draws.logUniform(
+                max(MIN_DURATION, interval.dividedBy(4)),
+                max(MIN_DURATION.multipliedBy(2), interval.multipliedBy(5).dividedBy(2)));
+        Duration remaining = max(
+                MIN_DURATION, latestStart.plus(NemesisSpec.MARGIN.dividedBy(2)).minus(expectedStart));
+        faults.add(new FaultSpec(id, anchor, min(duration, remaining), fault, true));
+        Duration healTime = expectedStart.plus(duration);
+        healTimes.add(healTime);
+        if (kind.disablesBrokers()) {
+            boolean losesData = kind == NemesisKind.DISK || kind == NemesisKind.POWER_LOSS;
+            recoveryTimes.add(losesData ? healTime.plus(CATCH_UP_TIME) : healTime);
+        }
+    }
+
+    /** Draws a fault of a kind that affects the partition, given as {@code topic-number}. */
+    static FaultChain.Step draw(NemesisKind kind, String partition, RandomDraws draws) {
+        List<FaultTemplate> templates = Stream.of(FaultTemplates.ALL, FaultTemplates.SIMULATED, InstanceTemplates.ALL)
+                .flatMap(List::stream)
+                .filter(template -> template.nemesisKind().equals(Optional.of(kind)))
+                .toList();
+        return draws.elementOf(templates)
+                .chain()
+                .apply(new FaultDraw(partition, draws))
+                .steps()
+                .get(0);
+    }
+}

@@ -1,0 +1,64 @@
+package io.sunder.harness.fault.random;
+
+import static io.sunder.harness.fault.random.Precondition.ANY;
+import static io.sunder.harness.fault.random.Precondition.COORDINATED;
+import static io.sunder.harness.fault.random.Precondition.GROUPS;
+import static io.sunder.harness.fault.random.Precondition.SHARES;
+import static io.sunder.harness.fault.random.Precondition.TXNS;
+
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.node.PreemptFault;
+import java.time.Duration;
+import java.util.List;
+
+/** The faults of a simulated hunt that slow one kind of Kafka's threads, so that the others overtake it. */
+final class ThreadTemplates {
+    private static final String METADATA = "*metadata-loader*";
+    private static final String REQUESTS = "*request-handler*";
+    private static final String FETCHERS = "ReplicaFetcherThread*";
+    private static final String NETWORK = "*network-thread*";
+    private static final String SCHEDULERS = "*scheduler*";
+
+    /** The event processors of the group coordinator, and {@code group-metadata-manager} before Kafka 4.0. */
+    private static final String GROUP_COORDINATOR = "group-*";
+
+    private static final String COORDINATOR_CLASSES = "*.coordinator.*";
+
+    static final List<FaultTemplate> SIMULATED = List.of(
+            FaultTemplate.hunt("slow-thread", 10, ANY, ThreadTemplates::slowAnywhere),
+            FaultTemplate.hunt(
+                    "slow-coordinator",
+                    12,
+                    COORDINATED,
+                    d -> slowEverywhere(d, GROUP_COORDINATOR, COORDINATOR_CLASSES)),
+            FaultTemplate.hunt("share-race", 30, SHARES, d -> slowEverywhere(d, "*", "*.share.*")),
+            FaultTemplate.chain("group-race", 55, GROUPS, d -> EventTemplates.failoverRace(d, "OffsetCommit")),
+            FaultTemplate.chain(
+                    "txn-race", 30, TXNS, d -> EventTemplates.failoverRace(d, d.oneOf("EndTxn", "TxnOffsetCommit"))));
+
+    private ThreadTemplates() {}
+
+    private static Fault slowAnywhere(FaultDraw d) {
+        String threads =
+                d.oneOf(METADATA, METADATA, REQUESTS, FETCHERS, NETWORK, NETWORK, SCHEDULERS, "*channel-manager*");
+        return new PreemptFault(d.broker, d.oneOf(3, 10, 30), Duration.ofMillis(d.oneOf(50, 200, 800)), threads, "*");
+    }
+
+    private static Fault slowEverywhere(FaultDraw d, String threads, String classes) {
+        return new PreemptFault(
+                FaultTemplates.BROKERS, d.oneOf(3, 10, 30), Duration.ofMillis(d.oneOf(50, 200, 800)), threads, classes);
+    }
+
+    /** Holds the thread with which a new coordinator reads its partition, so that the log changes meanwhile. */
+    static Fault slowLoader(FaultDraw d, Selector broker, String partition) {
+        String threads = partition.equals(EventTemplates.TXN_STATE) ? "transaction-log-manager*" : SCHEDULERS;
+        return new PreemptFault(broker, d.oneOf(50, 100), Duration.ofMillis(400), threads, COORDINATOR_CLASSES);
+    }
+
+    /** Holds a thread that calls a coordinator, or that belongs to one, in the coordinator's code. */
+    static Fault slowInCoordinator(FaultDraw d, Selector broker) {
+        String threads = d.oneOf(METADATA, METADATA, METADATA, REQUESTS, "*coordinator*");
+        return new PreemptFault(broker, d.oneOf(50, 100, 100), Duration.ofMillis(300), threads, COORDINATOR_CLASSES);
+    }
+}

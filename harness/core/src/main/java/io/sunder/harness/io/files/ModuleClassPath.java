@@ -1,0 +1,91 @@
+package io.sunder.harness.io.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.jar.JarFile;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the jars that one of Sunder's modules needs, so that another JVM can run it. The build records the runtime
+ * dependencies of each module in a resource. This JVM's own class path may be a test's, with many other jars.
+ */
+public final class ModuleClassPath {
+    private static final ClassLoader LOADER = ModuleClassPath.class.getClassLoader();
+    private static final Pattern MODULE_JAR = Pattern.compile("(sunder-[a-z-]+)-\\d.*");
+
+    private ModuleClassPath() {}
+
+    /**
+     * Returns the jar or directory of a module, followed by those of its dependencies. A library without a jar of its
+     * own is omitted, because {@code sunder-junit} contains its libraries.
+     *
+     * @param artifactId such as {@code sunder-proxy}
+     * @throws ClusterException if the module is not on this JVM's class path
+     */
+    public static List<Path> of(String artifactId) {
+        return ClusterException.wrapIo("the jars of " + artifactId + " cannot be listed", () -> {
+            Map<String, Path> libraries = librariesByFileName();
+            Set<Path> classPath = new LinkedHashSet<>(List.of(location(artifactId)));
+            for (String fileName : dependencies(artifactId)) {
+                Matcher module = MODULE_JAR.matcher(fileName);
+                if (module.matches()) {
+                    classPath.add(location(module.group(1)));
+                } else if (libraries.containsKey(fileName)) {
+                    classPath.add(libraries.get(fileName));
+                }
+            }
+            return List.copyOf(classPath);
+        });
+    }
+
+    /** Returns the jar or directory of a module alone, or throws as {@link #of} does. */
+    public static Path location(String artifactId) {
+        return root(dependencyList(artifactId));
+    }
+
+    private static URL dependencyList(String artifactId) {
+        String name = "META-INF/sunder/" + artifactId + ".classpath";
+        URL list = LOADER.getResource(name);
+        if (list == null) {
+            throw new ClusterException("the harness is incomplete: " + name + " is missing; build it with Maven");
+        }
+        return list;
+    }
+
+    /** The list has the form {@code lib/a.jar:lib/b.jar}. */
+    private static List<String> dependencies(String artifactId) throws IOException {
+        try (InputStream in = dependencyList(artifactId).openStream()) {
+            String list = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return List.of(list.replace("lib/", "").split(":", -1));
+        }
+    }
+
+    private static Map<String, Path> librariesByFileName() throws IOException {
+        Map<String, Path> libraries = new HashMap<>();
+        for (URL manifest : Collections.list(LOADER.getResources(JarFile.MANIFEST_NAME))) {
+            if (manifest.toString().startsWith("jar:file:")) {
+                Path jar = root(manifest);
+                libraries.putIfAbsent(String.valueOf(jar.getFileName()), jar);
+            }
+        }
+        return libraries;
+    }
+
+    /** Returns the jar or directory that contains a resource under {@code META-INF}. */
+    private static Path root(URL resource) {
+        String url = resource.toString();
+        String root = url.substring(0, url.lastIndexOf("/META-INF/"));
+        return Path.of(URI.create(root.replaceFirst("^jar:(.*)!$", "$1")));
+    }
+}

@@ -1,0 +1,122 @@
+package io.sunder.harness.io.yaml;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.types.Password;
+
+/**
+ * Masks secrets such as passwords and keys. A run's files are copied to CI servers and issue trackers, so they contain
+ * {@code [hidden]} instead, as Kafka's logs do. To run such a file, the user must provide the secrets again.
+ *
+ * <p>A secret is the value of one of the {@link SecretNames}, or a credential inside any other text. Masking is
+ * idempotent.
+ */
+public final class SecretSettings {
+    /** A reference such as {@code ${env:NAME}}, which Kafka resolves through a configuration provider. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{[^{}]+}");
+
+    /** Values that hide nothing: none, a switch, or a reference that a shell or a provider resolves. */
+    private static final Pattern NOT_A_SECRET =
+            Pattern.compile("(?i)|true|false|null|\\$\\{[^{}]+}|\\$\\(.*|\\$", Pattern.DOTALL);
+
+    private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$[A-Z_][A-Z0-9_]*");
+    private static final Pattern ARGUMENT = Pattern.compile("((?:--[a-z-]+=)?([\\w.@-]+)=)(.*)", Pattern.DOTALL);
+
+    /** The start of {@code name=value}, {@code name: value}, {@code "name":value} or {@code --name value}. */
+    private static final Pattern NAME = Pattern.compile(
+            "(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"'] *: *))");
+
+    private static final Pattern VALUE = Pattern.compile(
+            "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|(?:(?i)basic |bearer )?(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
+
+    /** Credentials that have no name. The first group of each pattern is the secret. */
+    private static final List<Pattern> UNNAMED = List.of(
+            // A password may contain a slash, but a port is followed by a path.
+            Pattern.compile("://[^\\s/:@]*+:(?!\\d++/)([^\\s\"']+)@"),
+            Pattern.compile("(?<![\\w/])\\w++:([^\\s\"'@]++)@(?:tcp|unix)\\("),
+            Pattern.compile("(?i)https?://([^\\s/:@\"']++)@"),
+            // Two short numbers are the user and the group of a container.
+            Pattern.compile("(?<!\\S)(?:-[uU] *+|--(?:proxy-)?user(?: ++|=))[\"']?+(?!\\d{1,5}:\\d{1,5}(?![^\\s\"']))"
+                    + "[^\\s:]*+:(?!//)([^\\s\"']++)"),
+            Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))"));
+
+    private SecretSettings() {}
+
+    /** Returns the settings with their secrets masked. */
+    public static Map<String, String> masked(Map<String, String> settings) {
+        Map<String, String> masked = new LinkedHashMap<>(settings);
+        masked.replaceAll(SecretSettings::maskedValue);
+        return masked;
+    }
+
+    /** Masks a command-line argument, such as {@code NAME=VALUE} or {@code --property=NAME=VALUE}. */
+    public static String masked(String argument) {
+        Matcher assignment = ARGUMENT.matcher(argument);
+        return assignment.matches()
+                ? assignment.group(1) + maskedValue(assignment.group(2), assignment.group(3))
+                : maskedText(argument);
+    }
+
+    private static String maskedValue(String name, String value) {
+        if (!SecretNames.isSecret(name)) {
+            return maskedText(value);
+        }
+        return value.matches("(?i)|true|false") || REFERENCE.matcher(value).matches() ? value : Password.HIDDEN;
+    }
+
+    /**
+     * Masks the credentials inside a text such as a command, a URL or a log line: values that are assigned to secret
+     * names, the user information of URLs, and private keys.
+     */
+    public static String maskedText(String text) {
+        String masked = text;
+        for (Pattern pattern : UNNAMED) {
+            masked = pattern.matcher(masked)
+                    .replaceAll(found ->
+                            Matcher.quoteReplacement(found.group().substring(0, found.start(1) - found.start())
+                                    + maskedPart(found.group(1))
+                                    + found.group().substring(found.end(1) - found.start())));
+        }
+        return maskedAssignments(masked);
+    }
+
+    private static String maskedAssignments(String text) {
+        StringBuilder masked = new StringBuilder();
+        Matcher name = NAME.matcher(text);
+        Matcher value = VALUE.matcher(text);
+        int copied = 0;
+        while (name.find()) {
+            if (name.start() >= copied
+                    && SecretNames.isSecret(name.group(name.start(1) >= 0 ? 1 : 2))
+                    && value.region(name.end(), text.length()).lookingAt()) {
+                int group = value.start(1) >= 0 ? 1 : value.start(2) >= 0 ? 2 : 3;
+                masked.append(text, copied, value.start(group)).append(maskedPart(value.group(group)));
+                copied = value.end(group);
+            }
+        }
+        return masked.append(text, copied, text.length()).toString();
+    }
+
+    private static String maskedPart(String value) {
+        return NOT_A_SECRET.matcher(value).matches()
+                        || SHELL_VARIABLE.matcher(value).matches()
+                ? value
+                : Password.HIDDEN;
+    }
+
+    /** Returns whether a text contains a masked secret, which the user must provide again. */
+    public static boolean isMasked(String text) {
+        return text.contains(Password.HIDDEN);
+    }
+
+    /** Returns the names of the settings with masked secrets. */
+    public static List<String> missing(Map<String, String> settings) {
+        return settings.keySet().stream()
+                .filter(name -> isMasked(settings.get(name)))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,145 @@
+package io.sunder.harness.link.trace;
+
+import io.sunder.histories.history.Compression;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.ProduceApi;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.trace.TraceSummary.Status;
+import io.sunder.histories.trace.TraceWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.output.CountingOutputStream;
+
+/** The trace file of one run. It ends at its size limit or at the first failure, so it is a prefix of the run. */
+final class TraceOutput {
+    /** How much of the trace a killed harness can lose. */
+    private static final long FLUSH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final CountingOutputStream file;
+    private final TraceWriter writer;
+    private final long limitBytes;
+    private final FetchFolder folder = new FetchFolder(this::write);
+    private final Map<String, Long> lowestOffsets = new HashMap<>();
+    private Optional<String> ending = Optional.empty();
+    private long sequence;
+    private long messages;
+    private long unparsed;
+    private long unreadableConnections;
+    private long omitted;
+    private long endNanos;
+    private long flushedNanos;
+    private String unreadableReason = "";
+
+    TraceOutput(Path path, long limitBytes, String history) throws IOException {
+        this.file = new CountingOutputStream(Files.newOutputStream(path));
+        this.writer = new TraceWriter(Compression.of(path).compress(file), Optional.of(history));
+        this.limitBytes = limitBytes;
+    }
+
+    /** Returns whether further entries are written. */
+    boolean isOpen() {
+        return ending.isEmpty();
+    }
+
+    long nextSequence() {
+        return sequence++;
+    }
+
+    void add(TraceEntry entry) {
+        if (entry instanceof TraceMessage message && message.body() instanceof ProduceApi.Response response) {
+            for (ProduceApi.Result result : response.partitions()) {
+                if (result.baseOffset() >= 0 && result.error().equals(MessageBody.NO_ERROR)) {
+                    lowestOffsets.merge(result.partition(), result.baseOffset(), Math::min);
+                }
+            }
+        }
+        folder.add(entry);
+    }
+
+    /** Counts a message that was not decoded, because the trace has ended. */
+    void omit() {
+        omitted++;
+    }
+
+    /** Returns the lowest offset that a Produce response has acknowledged, by partition. */
+    Map<String, Long> lowestAcknowledgedOffsets() {
+        return lowestOffsets;
+    }
+
+    void connectionClosed(long connection) {
+        folder.connectionClosed(connection);
+    }
+
+    /** Ends the trace after the entries so far. */
+    void end(String reason) {
+        folder.finish();
+        ending = ending.or(() -> Optional.of(reason));
+    }
+
+    private void write(TraceEntry entry) {
+        if (file.getByteCount() >= limitBytes && isOpen()) {
+            ending = Optional.of("it reached the scenario's trace-limit-mb");
+        }
+        if (!isOpen()) {
+            omitted += entry instanceof TraceMessage ? 1 : 0;
+            return;
+        }
+        try {
+            writer.write(entry);
+            count(entry);
+            if (endNanos - flushedNanos >= FLUSH_INTERVAL_NANOS) {
+                flushedNanos = endNanos;
+                writer.flush();
+            }
+        } catch (IOException e) {
+            ending = Optional.of("it cannot be written: " + IoReason.of(e));
+        }
+    }
+
+    private void count(TraceEntry entry) {
+        endNanos = entry.timeNanos();
+        if (entry instanceof TraceMessage) {
+            messages++;
+        } else if (entry instanceof TraceGap gap && gap.kind() == TraceGap.Kind.FRAME) {
+            unparsed++;
+        } else if (entry instanceof TraceGap gap && gap.kind() == TraceGap.Kind.CONNECTION) {
+            unreadableConnections++;
+            unreadableReason = gap.detail();
+        }
+    }
+
+    /** Writes the summary and closes the file. */
+    TraceSummary close() throws IOException {
+        folder.finish();
+        Optional<String> reason =
+                ending.or(() -> Optional.of(unreadableReason).filter(text -> messages == 0 && !text.isEmpty()));
+        Status status = reason.isEmpty() ? Status.COMPLETE : messages == 0 ? Status.ABSENT : Status.TRUNCATED;
+        TraceSummary summary = new TraceSummary(
+                status,
+                reason.orElse(""),
+                messages,
+                folder.foldedMessages(),
+                unparsed,
+                unreadableConnections,
+                omitted,
+                endNanos);
+        try (writer) {
+            writer.finish(summary);
+        }
+        return summary;
+    }
+
+    /** Returns the checksum of the closed file. */
+    String checksum() {
+        return writer.checksum();
+    }
+}

@@ -1,0 +1,302 @@
+package io.sunder.harness.link.trace;
+
+import io.sunder.harness.broker.metadata.MetadataDecoder;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.proxy.frame.CaptureSource;
+import io.sunder.harness.proxy.frame.CapturedEvent;
+import io.sunder.harness.proxy.frame.FrameCapture;
+import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.trace.TraceSummary;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the traffic of a cluster from its start, and writes a trace for each run on it. A failure ends the trace with
+ * its reason, and never affects the traffic or the run. Thread-safe.
+ */
+public final class TraceRecorder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TraceRecorder.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Enough polls to empty the queue of an engine. */
+    private static final int MAX_POLLS = 32;
+
+    /** The sender and the receiver of a connection's requests. */
+    record Route(String from, String to) {
+        Route reversed() {
+            return new Route(to, from);
+        }
+    }
+
+    /** Where the frames are decoded and written. */
+    public enum Mode {
+        /** On a thread of the recorder, so that the links do not wait. */
+        BACKGROUND,
+        /** On the links' threads. In a simulation that takes no time, and another thread would change the schedule. */
+        INLINE
+    }
+
+    /**
+     * The history that is recorded with a trace.
+     *
+     * @param identity its name in the header of the trace
+     * @param originNanos the time at which its clock is zero
+     * @param events returns the number of its events so far, without blocking
+     * @param onCompleted records the checksum of the completed trace in it
+     */
+    public record TracedHistory(String identity, long originNanos, LongSupplier events, Consumer<String> onCompleted) {}
+
+    /** The trace of one run. */
+    public interface Recording extends AutoCloseable {
+        /** Completes the trace. */
+        @Override
+        void close();
+    }
+
+    private final TopicNames names = new TopicNames();
+    private final EventFeed feed = new EventFeed();
+    private final Map<String, Route> routes = new HashMap<>();
+    private final Set<String> exactProxies = ConcurrentHashMap.newKeySet();
+    private final LongSupplier nanoTime;
+    private Optional<TrafficDecoder> decoder = Optional.empty();
+    private Optional<CaptureMerger> merger = Optional.empty();
+    private Optional<ScheduledExecutorService> thread = Optional.empty();
+    private Optional<TraceOutput> output = Optional.empty();
+    private String stopReason = "the scenario's trace-limit-mb is 0";
+    private volatile LongSupplier nextEvent = () -> 0;
+    private volatile boolean hasRemoteEngines;
+    private InstanceActivity activity = new InstanceActivity();
+    private long originNanos;
+    private boolean failed;
+
+    /** Creates a recorder that records nothing until it is started. {@code nanoTime} is the clock of the histories. */
+    public TraceRecorder(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Starts following the links of a mesh, which must not have connections yet.
+     *
+     * @param metadata decodes the target's metadata log, if its format is known
+     */
+    public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
+        Map<String, LinkId> proxies = mesh.proxies();
+        proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
+        proxies.keySet().stream()
+                .filter(name -> proxies.get(name).isFromInstance())
+                .forEach(exactProxies::add);
+        TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
+        activity = traffic.activity();
+        boolean hasInstances = proxies.values().stream()
+                .anyMatch(link -> InstanceNames.number(link.from()).isPresent());
+        LongSupplier marker = () -> nextEvent.getAsLong();
+        Runnable listener = mode == Mode.INLINE ? this::poll : this::pollForSubscribers;
+        if (proxies.isEmpty()) {
+            stopReason = "the run has no links";
+            return;
+        }
+        try {
+            List<CaptureSource> sources = mesh.capture(
+                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances)),
+                    new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
+            hasRemoteEngines = sources.size() > 1;
+            decoder = Optional.of(traffic);
+            merger = Optional.of(new CaptureMerger(sources, nanoTime, marker, this::accept));
+            if (mode == Mode.BACKGROUND) {
+                startThread();
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void startThread() {
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(work -> {
+            Thread created = new Thread(work, "sunder-trace");
+            created.setDaemon(true);
+            return created;
+        });
+        var unused = executor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        thread = Optional.of(executor);
+    }
+
+    /** Returns the names of the APIs whose messages a trace has. */
+    public static List<String> recordedApis() {
+        return new MessageDecoder(new TopicNames())
+                .apiKeys().stream().map(key -> ApiKeys.forId(key).name).sorted().toList();
+    }
+
+    /** Returns what the instances of an application have done since the recorder was started. */
+    public synchronized InstanceActivity instanceActivity() {
+        poll();
+        return activity;
+    }
+
+    /** Returns why no traffic is being followed; empty if it is. */
+    public synchronized Optional<String> whyStopped() {
+        return decoder.isPresent() ? Optional.empty() : Optional.of(stopReason);
+    }
+
+    /** Passes the events from now on to a subscriber. They end with the trace, also at its size limit. */
+    public synchronized EventFeed.Subscription subscribe(EventFeed.Subscriber subscriber) {
+        poll();
+        feed.add(subscriber);
+        return () -> {
+            synchronized (this) {
+                feed.remove(subscriber);
+            }
+        };
+    }
+
+    /** A subscriber should not have to wait for the next poll of the recorder's thread, unless polls need requests. */
+    private void pollForSubscribers() {
+        if (feed.hasSubscribers() && !hasRemoteEngines) {
+            poll();
+        }
+    }
+
+    private final class FeedPreview implements FrameCapture.Preview {
+        @Override
+        public boolean isActive() {
+            return feed.hasSubscribers();
+        }
+
+        @Override
+        public boolean isExact(String proxy) {
+            return exactProxies.contains(proxy);
+        }
+
+        /** An engine in this process is the first of its mesh. */
+        @Override
+        public List<CompletableFuture<Handling>> arrived(
+                String proxy, long connection, boolean request, ByteBuffer frame) {
+            if (request && !feed.awaits(ApiKeys.forId(frame.getShort(0)).name, true)) {
+                return List.of();
+            }
+            synchronized (TraceRecorder.this) {
+                poll();
+                long merged = merger.map(all -> all.connection(0, connection)).orElse(connection);
+                Route route = request ? routes.get(proxy) : routes.get(proxy).reversed();
+                try {
+                    return decoder.flatMap(traffic -> traffic.preview(merged, request, frame))
+                            .map(body -> feed.arrived(route.from(), route.to(), body))
+                            .orElse(List.of());
+                } catch (RuntimeException malformed) {
+                    // The trace gets a gap when the frame is recorded.
+                    return List.of();
+                }
+            }
+        }
+    }
+
+    /** Names topics for a target whose metadata log is not followed. */
+    public void registerTopicIds(Map<String, String> idsByName) {
+        idsByName.forEach((name, id) -> names.add(Uuid.fromString(id), name));
+    }
+
+    /**
+     * Starts the trace of a run. If nothing can be recorded, the file has only the reason.
+     *
+     * @param limitBytes the compressed size at which the trace ends
+     */
+    public synchronized Recording begin(Path file, long limitBytes, TracedHistory history) {
+        poll();
+        TraceOutput out;
+        try {
+            out = new TraceOutput(file, limitBytes, history.identity());
+        } catch (IOException e) {
+            LOG.warn("the trace {} cannot be created", file, e);
+            return () -> {};
+        }
+        output = Optional.of(out);
+        originNanos = history.originNanos();
+        merger.ifPresent(CaptureMerger::resetMarker);
+        nextEvent = history.events();
+        decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.end(stopReason));
+        return () -> end(out, history);
+    }
+
+    /** Returns a copy of the lowest acknowledged offset of each partition that the current trace has writes to. */
+    public synchronized SortedMap<String, Long> lowestAcknowledgedOffsets() {
+        poll();
+        return new TreeMap<>(output.map(TraceOutput::lowestAcknowledgedOffsets).orElseGet(Map::of));
+    }
+
+    /** Returns whether the recorder has stopped or lost the metadata log. No later trace can then be checked. */
+    public synchronized boolean hasFailed() {
+        return failed || decoder.filter(TrafficDecoder::hasLostMetadata).isPresent();
+    }
+
+    private synchronized void end(TraceOutput out, TracedHistory history) {
+        nextEvent = () -> 0;
+        poll();
+        decoder.ifPresent(TrafficDecoder::end);
+        output = Optional.empty();
+        try {
+            TraceSummary summary = out.close();
+            history.onCompleted().accept(out.checksum());
+            LOG.info("protocol trace: {}", summary.describe());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the trace cannot be completed", e);
+        }
+    }
+
+    private synchronized void poll() {
+        try {
+            for (int polls = 0; polls < MAX_POLLS && merger.isPresent(); polls++) {
+                if (merger.get().poll()) {
+                    return;
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            fail(e);
+        }
+    }
+
+    private void accept(CapturedEvent event, long connection, long timeNanos, long events) {
+        decoder.orElseThrow().accept(event, connection, routes.get(event.proxy()), timeNanos - originNanos, events);
+    }
+
+    /** Stops for good: without the lost frames, fetch sessions and metadata cannot be followed. */
+    private void fail(Throwable problem) {
+        LOG.warn("the protocol trace has stopped", problem);
+        failed = true;
+        stopReason = "the recording failed: " + (problem instanceof IOException ? problem.getMessage() : problem);
+        decoder = Optional.empty();
+        merger = Optional.empty();
+        try {
+            output.ifPresent(out -> out.end(stopReason));
+        } catch (RuntimeException again) {
+            LOG.debug("the last entries of the trace are lost", again);
+        }
+    }
+
+    /** Stops following the traffic. Call this before the engines stop. */
+    @Override
+    public synchronized void close() {
+        merger = Optional.empty();
+        thread.ifPresent(ScheduledExecutorService::shutdown);
+    }
+}

@@ -1,0 +1,330 @@
+package io.sunder.harness.link.trace;
+
+import io.sunder.harness.broker.metadata.MetadataDecoder;
+import io.sunder.harness.proxy.frame.CapturedEvent;
+import io.sunder.harness.proxy.frame.FrameReader;
+import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MessageDelivery;
+import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
+import io.sunder.histories.trace.TraceGap;
+import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestHeader;
+
+/**
+ * Turns the captured events of a cluster into the entries of a trace. It sees the events from the start of the cluster,
+ * also while no run writes a trace, because fetch sessions and metadata are older than a run. Not thread-safe.
+ */
+final class TrafficDecoder {
+    private static final int MAX_IN_FLIGHT = 4096;
+
+    private final TopicNames names;
+    private final MessageDecoder messages;
+    private final EventFeed feed;
+    private final InstanceActivity activity = new InstanceActivity();
+    private final FetchSessions sessions = new FetchSessions();
+    private final Map<Long, Connection> connections = new LinkedHashMap<>();
+    private Optional<CommittedMetadata> metadata;
+    private Optional<String> metadataGap = Optional.empty();
+    private Optional<TraceOutput> output = Optional.empty();
+    private long timeNanos;
+    private long eventsBefore;
+
+    /** A request without a response so far. {@code session} is empty unless it is a full Fetch request. */
+    private static final class InFlight {
+        private final RequestHeader header;
+        private List<FetchSessions.Member> session = List.of();
+        private long sequence = -1;
+
+        InFlight(RequestHeader header) {
+            this.header = header;
+        }
+    }
+
+    private static final class Connection {
+        private final long id;
+        private final TraceRecorder.Route route;
+        private final Map<Integer, InFlight> inFlight = new LinkedHashMap<>();
+        /** The sequence numbers of held messages, by frame number. */
+        private final Map<Long, Long> held = new HashMap<>();
+
+        private Optional<String> unreadable = Optional.empty();
+
+        Connection(long id, TraceRecorder.Route route) {
+            this.id = id;
+            this.route = route;
+        }
+
+        /** Returns the name of the application's instance that opened the connection, if one did. */
+        Optional<String> instance() {
+            return Optional.of(route.from())
+                    .filter(from -> InstanceNames.number(from).isPresent());
+        }
+    }
+
+    TrafficDecoder(TopicNames names, Optional<MetadataDecoder> metadataDecoder, EventFeed feed) {
+        this.names = names;
+        this.feed = feed;
+        this.messages = new MessageDecoder(names);
+        this.metadata = metadataDecoder.map(decoder -> new CommittedMetadata(decoder, names));
+    }
+
+    /** Returns the APIs to capture. The Metadata requests of instances name topics that may not exist. */
+    Set<Short> apiKeys(boolean hasInstances) {
+        Set<Short> keys = new HashSet<>(messages.apiKeys());
+        if (hasInstances) {
+            keys.add(ApiKeys.METADATA.id);
+        }
+        return keys;
+    }
+
+    InstanceActivity activity() {
+        return activity;
+    }
+
+    /** Returns whether the metadata log could not be followed, so that every later trace starts with a gap. */
+    boolean hasLostMetadata() {
+        return metadataGap.isPresent();
+    }
+
+    /** Starts a trace with the current metadata, and with the gaps that still apply. */
+    void begin(TraceOutput out) {
+        output = Optional.of(out);
+        timeNanos = 0;
+        eventsBefore = 0;
+        metadata.ifPresent(log -> log.snapshot().forEach(change -> metadataChange(change, true)));
+        metadataGap.ifPresent(reason -> gap(TraceGap.Kind.METADATA, "", "", reason));
+        for (Connection connection : connections.values()) {
+            connection.inFlight.values().forEach(request -> request.sequence = -1);
+            connection.held.clear();
+            connection.unreadable.ifPresent(reason -> unreadable(connection, reason));
+        }
+    }
+
+    void end() {
+        output = Optional.empty();
+    }
+
+    /** Handles the next event. Its time and its count of events are lower bounds, so those of the last entry apply too. */
+    void accept(CapturedEvent event, long connectionId, TraceRecorder.Route route, long nanos, long events) {
+        timeNanos = Math.max(timeNanos, nanos);
+        eventsBefore = Math.max(eventsBefore, events);
+        Connection connection = connections.computeIfAbsent(connectionId, id -> new Connection(id, route));
+        switch (event.kind()) {
+            case REQUEST, RESPONSE -> frame(connection, event);
+            case RELEASE -> release(connection, event);
+            case ENCRYPTED -> unreadable(connection, "the traffic is encrypted with TLS");
+            case UNREADABLE -> unreadable(connection, "the traffic is not made of Kafka frames");
+            case CLOSED -> {
+                connections.remove(connectionId);
+                output.ifPresent(out -> out.connectionClosed(connectionId));
+            }
+        }
+    }
+
+    private void frame(Connection connection, CapturedEvent event) {
+        boolean request = event.kind() == CapturedEvent.Kind.REQUEST;
+        String problem = "the frame has " + event.size() + " bytes";
+        try {
+            if (event.isComplete()) {
+                if (request) {
+                    request(connection, event);
+                } else {
+                    response(connection, event);
+                }
+                return;
+            }
+        } catch (RuntimeException malformed) {
+            // The message of the exception might quote the frame.
+            problem = "the frame cannot be parsed: " + malformed.getClass().getSimpleName();
+        }
+        TraceRecorder.Route route = request ? connection.route : connection.route.reversed();
+        gap(TraceGap.Kind.FRAME, route.from(), route.to(), problem);
+    }
+
+    private void request(Connection connection, CapturedEvent event) {
+        ByteBuffer frame = event.bytes().slice();
+        RequestHeader header = MessageDecoder.requestHeader(frame);
+        InFlight request = new InFlight(header);
+        connection.inFlight.put(header.correlationId(), request);
+        if (connection.inFlight.size() > MAX_IN_FLIGHT) {
+            connection.inFlight.remove(connection.inFlight.keySet().iterator().next());
+        }
+        if (header.apiKey() == ApiKeys.METADATA) {
+            connection.instance().ifPresent(instance -> activity.named(instance, namedTopics(header, frame)));
+            return;
+        }
+        Supplier<MessageBody> body = () -> messages.decodeRequest(header, frame);
+        if (header.apiKey() == ApiKeys.FETCH) {
+            FetchRequestData data = new FetchRequestData(new FrameReader(frame), header.apiVersion());
+            List<FetchSessions.Member> session = sessions.resolve(connection.route.to(), data);
+            request.session = FetchSessions.isFull(data) ? session : List.of();
+            body = () -> messages.fetch(data, session);
+        }
+        request.sequence = message(connection, connection.route, event, header, -1, body);
+    }
+
+    private static List<String> namedTopics(RequestHeader header, ByteBuffer frame) {
+        var topics = new MetadataRequestData(new FrameReader(frame), header.apiVersion()).topics();
+        return Stream.ofNullable(topics)
+                .flatMap(List::stream)
+                .flatMap(topic -> Stream.ofNullable(topic.name()))
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private void response(Connection connection, CapturedEvent event) {
+        ByteBuffer frame = event.bytes().slice();
+        InFlight request = connection.inFlight.remove(frame.getInt(0));
+        if (request == null) {
+            throw new IllegalStateException("the header of the request could not be parsed");
+        }
+        RequestHeader header = request.header;
+        if (header.apiKey() == ApiKeys.METADATA) {
+            return;
+        }
+        MessageDecoder.skipResponseHeader(header, frame);
+        TraceRecorder.Route route = connection.route.reversed();
+        if (header.apiKey() != ApiKeys.FETCH) {
+            message(connection, route, event, header, request.sequence, () -> messages.decodeResponse(header, frame));
+            return;
+        }
+        FetchResponseData data = new FetchResponseData(new FrameReader(frame), header.apiVersion());
+        if (!request.session.isEmpty()) {
+            sessions.start(route.from(), data.sessionId(), request.session);
+        }
+        message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
+        if (request.session.size() == 1 && event.handling() != Handling.INJECTED) {
+            followMetadata(request.session.get(0), data);
+        }
+    }
+
+    private void followMetadata(FetchSessions.Member fetched, FetchResponseData response) {
+        String partition =
+                names.of(fetched.topic(), fetched.topicId(), fetched.position().partition());
+        if (metadata.isEmpty() || !partition.equals(MetadataChange.LOG)) {
+            return;
+        }
+        try {
+            for (var topic : response.responses()) {
+                for (var part : topic.partitions()) {
+                    metadata.get().fetched(fetched.position(), part).forEach(change -> metadataChange(change, false));
+                }
+            }
+        } catch (RuntimeException e) {
+            metadata = Optional.empty();
+            metadataGap = Optional.of("the metadata log cannot be followed: " + e.getMessage());
+            gap(TraceGap.Kind.METADATA, "", "", metadataGap.get());
+        }
+    }
+
+    /** Decodes and writes a message if a trace is being written. Returns its sequence number, or -1. */
+    private long message(
+            Connection connection,
+            TraceRecorder.Route route,
+            CapturedEvent event,
+            RequestHeader header,
+            long request,
+            Supplier<MessageBody> decoder) {
+        Optional<MessageBody> ofInstance = connection.instance().map(instance -> {
+            MessageBody decoded = decoder.get();
+            activity.exchanged(instance, connection.id, decoded);
+            return decoded;
+        });
+        if (output.isEmpty() || !output.get().isOpen()) {
+            output.ifPresent(TraceOutput::omit);
+            return -1;
+        }
+        MessageBody body = ofInstance.orElseGet(decoder);
+        long sequence = output.get().nextSequence();
+        add(
+                output.get(),
+                new TraceMessage(
+                        sequence,
+                        timeNanos,
+                        eventsBefore,
+                        route.from(),
+                        route.to(),
+                        connection.id,
+                        MessageFields.text(header.clientId()),
+                        header.apiVersion(),
+                        request,
+                        event.size(),
+                        event.handling(),
+                        0,
+                        body));
+        if (event.handling() == Handling.HELD) {
+            connection.held.put(event.frame(), sequence);
+        }
+        return sequence;
+    }
+
+    private void add(TraceOutput out, TraceEntry entry) {
+        out.add(entry);
+        feed.recorded(entry);
+    }
+
+    /**
+     * Decodes a frame that {@link #accept} will get later, if the feed awaits its API. A Fetch request is not decoded,
+     * because that advances its session.
+     */
+    Optional<MessageBody> preview(long connection, boolean request, ByteBuffer frame) {
+        Optional<RequestHeader> found = request
+                ? Optional.of(MessageDecoder.requestHeader(frame)).filter(one -> one.apiKey() != ApiKeys.FETCH)
+                : Optional.ofNullable(connections.get(connection))
+                        .map(known -> known.inFlight.get(frame.getInt(0)))
+                        .map(inFlight -> inFlight.header);
+        return found.filter(header -> feed.awaits(header.apiKey().name, request))
+                .map(header -> {
+                    if (request) {
+                        return messages.decodeRequest(header, frame);
+                    }
+                    MessageDecoder.skipResponseHeader(header, frame);
+                    return header.apiKey() == ApiKeys.FETCH
+                            ? messages.fetch(new FetchResponseData(new FrameReader(frame), header.apiVersion()))
+                            : messages.decodeResponse(header, frame);
+                });
+    }
+
+    private void release(Connection connection, CapturedEvent event) {
+        Long message = connection.held.remove(event.frame());
+        boolean delivered = event.handling() == Handling.FORWARDED;
+        if (message != null) {
+            output.ifPresent(out ->
+                    out.add(new MessageDelivery(out.nextSequence(), timeNanos, eventsBefore, message, delivered)));
+        }
+    }
+
+    private void unreadable(Connection connection, String reason) {
+        connection.unreadable = Optional.of(reason);
+        gap(TraceGap.Kind.CONNECTION, connection.route.from(), connection.route.to(), reason);
+    }
+
+    private void metadataChange(CommittedMetadata.Change change, boolean initial) {
+        output.ifPresent(out -> add(
+                out,
+                new MetadataChange(
+                        out.nextSequence(), timeNanos, eventsBefore, change.offset(), initial, change.state())));
+    }
+
+    private void gap(TraceGap.Kind kind, String from, String to, String detail) {
+        output.ifPresent(
+                out -> out.add(new TraceGap(out.nextSequence(), timeNanos, eventsBefore, kind, from, to, detail)));
+    }
+}

@@ -1,0 +1,66 @@
+package io.sunder.harness.report;
+
+import io.sunder.harness.io.files.StateFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The result of trying the crash points of a run, which is saved with that run.
+ *
+ * @param headline a sentence such as "Safe at 20 of 22 points."
+ * @param undecided one line for each point that is neither safe nor unsafe
+ * @param coverage the sentences that say what was tried, and what was not
+ * @param cycle successive effects of one instance, which include the first window
+ */
+public record CrashPointSummary(
+        String headline, List<Window> windows, List<String> undecided, List<String> coverage, List<Step> cycle) {
+    /** The directory in the run that has the summary, the trials and the scenarios of the windows. */
+    public static final String DIRECTORY = "crash-points";
+
+    private static final String FILE = "summary.json";
+
+    /**
+     * Successive points at which a crash is unsafe.
+     *
+     * @param sentence where the crash is, and what it does
+     * @param details the stack frames, an example, the scenario and its confirmation
+     */
+    public record Window(String sentence, List<String> details) {}
+
+    /**
+     * One point of a cycle.
+     *
+     * @param status {@code safe}, {@code unsafe} or {@code undecided}
+     * @param tried false if the status and the frame are those of another point of its kind
+     */
+    public record Step(String point, String status, boolean tried, String frame) {}
+
+    /** Returns the summary in a run directory, if it has one. */
+    public static Optional<CrashPointSummary> read(Path run) throws IOException {
+        return StateFile.read(file(run), content -> StateFile.json(content, CrashPointSummary.class));
+    }
+
+    public static Path file(Path run) {
+        return run.resolve(DIRECTORY).resolve(FILE);
+    }
+
+    public String json() {
+        return JsonMapper.shared().writeValueAsString(this);
+    }
+
+    /** Returns the lines for the terminal. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of(headline));
+        for (Window window : windows) {
+            lines.add(window.sentence());
+            window.details().forEach(detail -> lines.add("    " + detail));
+        }
+        lines.addAll(SimulationSummary.labelled("undecided", undecided));
+        lines.addAll(SimulationSummary.labelled("covers", coverage));
+        return lines;
+    }
+}

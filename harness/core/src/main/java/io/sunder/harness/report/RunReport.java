@@ -1,0 +1,417 @@
+package io.sunder.harness.report;
+
+import static io.sunder.harness.report.ReportSeries.ms;
+
+import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.cluster.evidence.ReplicaDump;
+import io.sunder.harness.diagnosis.Signatures;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.report.HtmlTemplates.FileLink;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.ContractOverrides;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.read.HistoryReader;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.ApplicationSummary;
+import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Extent.Cause;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.GuaranteeResult;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Renders {@code report.html}, the self-contained HTML report of a run. Text and tables are plain HTML; scripts
+ * draw the timeline and the other tabs. page.js describes how to add a tab.
+ */
+public final class RunReport {
+    private static final int MAX_PARTITIONS = 24;
+
+    /** In order of execution: page.js defines what the others use, and run.js starts them. */
+    private static final List<String> SCRIPTS = List.of(
+            "page.js",
+            "timeline.js",
+            "lanes.js",
+            "charts.js",
+            "record.js",
+            "logs.js",
+            "diagram-rows.js",
+            "diagram-drawing.js",
+            "diagram-pane.js",
+            "diagram.js",
+            "followers.js",
+            "run.js");
+
+    private static final List<String> STYLES = List.of("run.css", "diagram.css");
+
+    private final Verdict verdict;
+    private final HistoryIndex index;
+    private final TraceFile traceFile;
+    private final Optional<Path> run;
+    private final BrokerLogs logs;
+    /** Sorted by decreasing severity. */
+    private final List<Findings> findings;
+
+    private final List<String> partitions;
+    private final List<ReportFault> faults;
+    private final ReportRecords records;
+    private final ReportSeries series;
+    private final ReportTrace trace;
+    private final List<ViolationGroup> signatures;
+    private final Optional<SimulationSummary> simulation;
+    private final List<String> omissions = new ArrayList<>();
+
+    private RunReport(
+            CheckedHistory checked,
+            List<ViolationGroup> signatures,
+            Path history,
+            Optional<Path> run,
+            BrokerLogs logs) {
+        this.logs = logs;
+        this.verdict = checked.verdict();
+        this.index = checked.history();
+        this.traceFile = checked.trace();
+        this.run = run;
+        this.signatures = signatures;
+        this.simulation =
+                run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
+        findings = verdict.findings().stream()
+                .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
+                .toList();
+        faults = ReportFault.all(index);
+        Set<String> all = new LinkedHashSet<>();
+        verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
+        all.addAll(findings.stream()
+                .filter(found -> !found.kind().concernsNode())
+                .flatMap(found -> found.extents().stream())
+                .map(Extent::partition)
+                .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))
+                .toList());
+        IntStream.range(0, index.partitionCount())
+                .mapToObj(partition -> index.partition(partition).name())
+                .sorted()
+                .forEach(all::add);
+        all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
+        all.addAll(index.cluster().partitionsOf("__transaction_state"));
+        all.addAll(logs.partitions());
+        partitions = all.stream().limit(MAX_PARTITIONS).toList();
+        records = new ReportRecords(checked, findings);
+        series = new ReportSeries(index, partitions, records, logs);
+        HistoryReader.read(history, index.partitionIds(), index.values(), series);
+        trace = ReportTrace.of(verdict, partitions, index.times().lastTime());
+        omissions.addAll(records.omissions());
+        if (partitions.size() < all.size()) {
+            omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
+                    + " partitions, those with anomalies first.");
+        }
+    }
+
+    /**
+     * Renders the report, which takes one more pass over the history.
+     *
+     * @param checked the result of checking the history
+     * @param run the run directory with its evidence, or empty for a standalone history
+     * @param logs further server logs to show
+     * @param directory the directory that will contain the report, for relative links
+     * @throws IOException if the evidence cannot be read
+     */
+    public static String of(CheckedHistory checked, Path history, Optional<Path> run, BrokerLogs logs, Path directory)
+            throws IOException {
+        return new RunReport(checked, Signatures.of(checked, run), history, run, logs)
+                .render(history, directory.toRealPath());
+    }
+
+    /** Renders the report without further logs, for a caller that has derived the signatures. */
+    public static String of(
+            CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run, Path directory)
+            throws IOException {
+        return new RunReport(checked, signatures, history, run, BrokerLogs.NONE)
+                .render(history, directory.toRealPath());
+    }
+
+    private String render(Path history, Path directory) throws IOException {
+        Optional<HistoryHeader> header = index.header();
+        ReportSummary summary = ReportSummary.of(verdict, index, signatures);
+        Contract checked = verdict.claim().applyTo(verdict.contract());
+        var topicContracts = header.stream()
+                .flatMap(runHeader -> runHeader.topics().stream()
+                        .map(topic -> Map.entry(
+                                topic.name(),
+                                ContractOverrides.between(checked, runHeader.judgedBy(topic.name() + "-0")))))
+                .filter(topic -> !topic.getValue().isEmpty())
+                .map(topic -> Map.of(
+                        "topic", topic.getKey(), "fields", topic.getValue().describe()));
+        var headlineExtent = verdict.leading().stream()
+                .flatMap(found -> extents(found).stream())
+                .limit(1);
+        var operations = verdict.operations().entrySet().stream()
+                .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
+        List<Outage> outages = Outage.all(verdict, faults, series);
+        var longestOutage = outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from()));
+
+        Map<String, Object> model = new HashMap<>();
+        model.put("verdict", verdict);
+        model.put("summary", summary);
+        model.put("invalid", verdict.outcome() == Outcome.INVALID);
+        model.put(
+                "suspicion",
+                ClientSuspicion.of(verdict).map(ClientSuspicion::describe).stream()
+                        .toList());
+        model.put("tested", verdict.provenance().stream().toList());
+        model.put(
+                "changedSettings",
+                verdict.provenance().map(tested -> tested.settings().size()).orElse(0));
+        model.put("simulation", simulation.stream().toList());
+        model.put(
+                "crashPoints",
+                run.isEmpty()
+                        ? List.of()
+                        : CrashPointSummary.read(run.get()).stream().toList());
+        model.put("contract", ContractOverrides.all(checked).describe());
+        model.put("topicContracts", topicContracts.toList());
+        model.put("lead", headlineExtent.toList());
+        model.put(
+                "guarantees",
+                verdict.guarantees().results().stream().map(this::guarantee).toList());
+        model.put(
+                "findingCount", evidence().findAny().isEmpty() ? "" : evidence().count());
+        model.put("operations", operations.toList());
+        model.put("faults", faults);
+        model.put("outages", outages);
+        model.put("longest", longestOutage.stream().toList());
+        model.put("tables", tables());
+        String subject = HtmlTemplates.shellQuote(
+                run.isPresent() ? run.get().toRealPath().toString() : history.toString());
+        model.put("subject", subject);
+        model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
+        model.put("commands", commands());
+        model.put("files", files(history, directory));
+        model.put("trace", trace.read(traceFile));
+        model.put("data", data(outages));
+        model.put("thinned", omissions);
+        model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));
+        model.put(
+                "script",
+                "/*\n" + HtmlTemplates.chartLibrary("LICENSE") + "\n*/\n"
+                        + HtmlTemplates.chartLibrary("dist/uPlot.iife.min.js") + concatenate(SCRIPTS));
+        return HtmlTemplates.render("run", verdict.outcome().json() + ": " + summary.name(), model);
+    }
+
+    /** Returns the findings, and those that the verdict omits as consequences of others. */
+    private Stream<Findings> evidence() {
+        return Stream.concat(
+                findings.stream(),
+                verdict.breaches().stream().filter(breach -> verdict.count(breach.kind(), breach.anomalyClass()) == 0));
+    }
+
+    /** Returns a guarantee and its evidence for run.html. */
+    private Map<String, Object> guarantee(GuaranteeResult result) {
+        var evidence = evidence()
+                .filter(found -> found.kind().guarantee() == result.guarantee())
+                .map(found -> Map.of(
+                        "found", found, "extents", extents(found), "open", found.anomalyClass() != AnomalyClass.NOTE));
+        return Map.of(
+                "result",
+                result,
+                "status",
+                result.status().json().replace('-', ' '),
+                "hasOutages",
+                result.guarantee() == Guarantee.AVAILABILITY,
+                "evidence",
+                evidence.toList());
+    }
+
+    private static String concatenate(List<String> resources) {
+        return resources.stream().map(HtmlTemplates::resource).collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * An {@link Extent} for run.html and run.js. Times are in milliseconds; offsets are -1 if there are none.
+     *
+     * @param at when the findings happened
+     * @param from with {@code to}, when the affected records were written or first observed
+     */
+    record ExtentView(
+            String key,
+            String headline,
+            String when,
+            double at,
+            double from,
+            double to,
+            long first,
+            long last,
+            List<?> causes) {}
+
+    private static List<ExtentView> extents(Findings found) {
+        List<ExtentView> views = new ArrayList<>();
+        for (Extent extent : found.extents()) {
+            var ranges = extent.offsets();
+            views.add(new ExtentView(
+                    extent.partition(),
+                    extent.headline(found.kind()),
+                    extent.describeTimes(found.kind()),
+                    ms(extent.happenedNanos(found.kind())),
+                    ms(extent.fromNanos()),
+                    ms(extent.toNanos()),
+                    ranges.isEmpty() ? -1 : ranges.get(0).first(),
+                    ranges.isEmpty() ? -1 : ranges.get(ranges.size() - 1).last(),
+                    extent.causes().stream()
+                            .map(cause -> Map.of("at", ms(cause.timeNanos()), "text", cause.text()))
+                            .toList()));
+        }
+        return views;
+    }
+
+    /** The findings of one kind for run.js. */
+    record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
+        FindingsView(Findings found) {
+            this(found.kind().json(), found.anomalyClass().json(), found.kind().isLoss(), RunReport.extents(found));
+        }
+    }
+
+    private Stream<ExtentView> allExtents() {
+        return findings.stream().flatMap(found -> extents(found).stream());
+    }
+
+    private List<ReplicaTable> tables() throws IOException {
+        Map<String, SortedMap<Integer, Path>> files = run.isPresent() ? ReplicaDump.files(run.get()) : Map.of();
+        List<ReplicaTable> tables = new ArrayList<>();
+        for (String partition : partitions) {
+            Map<Integer, ReplicaDump> disks = new TreeMap<>();
+            for (Map.Entry<Integer, Path> file :
+                    files.getOrDefault(partition, new TreeMap<>()).entrySet()) {
+                disks.put(file.getKey(), dump(file.getValue()));
+            }
+            List<Cause> causes = violations()
+                    .flatMap(found -> found.extents().stream())
+                    .filter(extent -> extent.partition().equals(partition))
+                    .flatMap(extent -> extent.causes().stream())
+                    .toList();
+            Optional<AnomalyExample> example = violationExamples()
+                    .filter(candidate -> candidate.partition().equals(partition))
+                    .min(Comparator.comparing(candidate -> candidate.value().isEmpty())); // prefers one with a record
+            ReplicaTable.of(partition, series.replicas(), series.states(partition), disks, causes, example)
+                    .ifPresent(tables::add);
+        }
+        return tables;
+    }
+
+    private static ReplicaDump dump(Path file) {
+        try {
+            return ReplicaDump.read(file);
+        } catch (IOException e) {
+            return new ReplicaDump(0, 0, 0, List.of(), List.of(), List.of(IoReason.of(e)));
+        }
+    }
+
+    private Stream<Findings> violations() {
+        return findings.stream().filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION);
+    }
+
+    private Stream<AnomalyExample> violationExamples() {
+        return violations().flatMap(found -> found.examples().stream());
+    }
+
+    /** Turns the purpose of a command that the terminal suggests too into a sentence. */
+    private static NextCommand showing(NextCommand command) {
+        return new NextCommand("Show " + command.why(), command.verb(), command.rest());
+    }
+
+    private List<NextCommand> commands() {
+        List<NextCommand> commands = new ArrayList<>();
+        if (verdict.outcome() == Outcome.INVALID) {
+            commands.add(showing(NextCommand.EXPLAIN));
+        }
+        violationExamples()
+                .filter(example -> example.offset().isPresent())
+                .findFirst()
+                .ifPresent(example -> {
+                    String place = HtmlTemplates.shellQuote(example.partition()) + " --offset "
+                            + example.offset().getAsLong();
+                    commands.add(new NextCommand("Show every event of one record", "explain", " --partition " + place));
+                    run.ifPresent(directory -> commands.add(new NextCommand(
+                            "Show each broker's log at that offset", "explain dump", " --partition " + place)));
+                });
+        commands.add(showing(NextCommand.DETAILS));
+        if (run.isPresent()) {
+            commands.add(new NextCommand("Replay the run" + (simulation.isPresent() ? " exactly" : ""), "replay", ""));
+            if (simulation.isPresent()) {
+                commands.add(new NextCommand("Replay it with the nodes' DEBUG logs", "replay", " --log-level debug"));
+                commands.add(new NextCommand("Try it on real nodes", "replay", " --runtime process --times 5"));
+            }
+            if (violationExamples().findAny().isPresent()) {
+                commands.add(new NextCommand("Find the smallest set of faults that reproduces it", "shrink", ""));
+            }
+        }
+        return commands;
+    }
+
+    private List<FileLink> files(Path history, Path directory) throws IOException {
+        if (run.isEmpty()) {
+            return List.of(FileLink.to(directory.relativize(history.toRealPath()), verdict.history()));
+        }
+        Path root = run.get().toRealPath();
+        try (Stream<Path> files = Files.find(
+                root,
+                3,
+                (path, file) -> file.isRegularFile()
+                        && path.toString().matches(".*(\\.(yaml|jsonl?|zst|gz|log)|server\\.properties)"))) {
+            return files.sorted(Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()))
+                    .map(file -> FileLink.to(
+                            directory.relativize(file), root.relativize(file).toString()))
+                    .toList();
+        }
+    }
+
+    /** Returns the data as gzipped JSON in Base64, which is a fifth of the size and cannot close its script element. */
+    private String data(List<Outage> outages) throws IOException {
+        Map<String, Object> data = series.json();
+        index.header()
+                .flatMap(HistoryHeader::started)
+                .or(logs::start)
+                .ifPresent(start -> data.put("started", start.toEpochMilli()));
+        data.put("faults", faults);
+        data.putAll(trace.json());
+        data.put("outages", outages);
+        verdict.cause()
+                .flatMap(cause -> cause.example().step())
+                .ifPresent(step -> data.put("cause", ms(step.timeNanos())));
+        data.put("findings", findings.stream().map(FindingsView::new).toList());
+        data.put("records", records.json());
+        double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
+        data.put("lines", ReportLogs.lines(run, logs, moments, omissions::add));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            JsonMapper.shared().writeValue(out, data);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+}

@@ -1,0 +1,105 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.fault.Capabilities;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.run.plan.Mismatch;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioCapabilities;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Changes a scenario into the closest one that its target can run, for {@code --adapt} and for hunts. */
+public final class Adaptation {
+    private Adaptation() {}
+
+    /**
+     * Returns the adapted scenario. For an existing cluster, queries the number of brokers.
+     *
+     * @param notes receives a description of each change
+     * @throws ScenarioException if no fault would remain
+     */
+    public static Scenario of(Scenario scenario, Consumer<String> notes) {
+        Capabilities cluster = ScenarioCapabilities.of(scenario);
+        Scenario adapted = remedy(scenario, Validation.ofCluster(scenario, cluster), notes);
+        Map<String, String> properties = adapted.cluster().properties();
+        int written = adapted.cluster().brokers();
+        int brokers = cluster.target()
+                .existingCluster()
+                .map(running -> running.brokers(properties).size())
+                .orElse(written);
+        if (brokers != written) {
+            notes.accept("brokers: " + brokers + ", not " + written);
+            adapted = withBrokers(adapted, brokers);
+        }
+        adapted = withSupportedFaults(adapted, notes);
+        return remedy(adapted, new RunParts().validate(adapted, cluster), notes);
+    }
+
+    private static Scenario remedy(Scenario scenario, List<Mismatch> mismatches, Consumer<String> notes) {
+        Scenario adapted = scenario;
+        for (Mismatch.Remedy remedy :
+                mismatches.stream().flatMap(one -> one.remedy().stream()).toList()) {
+            notes.accept(remedy.note());
+            adapted = remedy.change().apply(adapted);
+        }
+        return adapted;
+    }
+
+    static Scenario withoutProperties(Scenario scenario, Predicate<String> names) {
+        Map<String, String> properties = new HashMap<>(scenario.cluster().properties());
+        properties.keySet().removeIf(names);
+        return scenario.withCluster(scenario.cluster().withProperties(properties));
+    }
+
+    /** Drops the properties and the replicas of the brokers that are removed. */
+    static Scenario withBrokers(Scenario scenario, int brokers) {
+        int written = scenario.cluster().brokers();
+        Scenario resized = withoutProperties(
+                scenario,
+                name -> IntStream.rangeClosed(brokers + 1, written).anyMatch(removed -> name.endsWith("@" + removed)));
+        return resized.withCluster(resized.cluster().withBrokers(brokers))
+                .withTopics(scenario.topics().stream()
+                        .map(topic -> brokers < written
+                                ? topic.withReplicationFactor(Math.min(brokers, topic.replicationFactor()))
+                                : topic)
+                        .toList());
+    }
+
+    static Scenario withSupportedFaults(Scenario scenario, Consumer<String> notes) {
+        Capabilities cluster = ScenarioCapabilities.of(scenario);
+        List<FaultSpec> faults = new ArrayList<>();
+        Duration limit = scenario.limits().time();
+        for (FaultSpec spec : scenario.faults()) {
+            Optional<Fault> fitting = Stream.concat(Stream.of(spec.fault()), spec.fault().onClientLinks().stream())
+                    .filter(fault -> spec.withFault(fault).missingIn(cluster).isEmpty())
+                    .findFirst();
+            spec.missingIn(cluster)
+                    .ifPresent(capability -> notes.accept(
+                            spec.id() + (fitting.isPresent() ? " is applied to client links" : " is omitted")
+                                    + ": it needs " + capability));
+            // Postponing an unsupported fault to the time limit also drops the faults that wait for it.
+            faults.add(fitting.map(spec::withFault).orElse(spec.withAnchor(new Anchor.At(limit))));
+        }
+        List<FaultSpec> dropped = FaultSpec.tooLate(faults, limit);
+        dropped.forEach(spec -> spec.anchor()
+                .awaitedFault()
+                .ifPresent(other -> notes.accept(spec.id() + " is omitted: it waits for " + other)));
+        faults.removeAll(dropped);
+        if (faults.isEmpty() && !dropped.isEmpty()) {
+            Mismatch.refuse(
+                    scenario,
+                    List.of(new Mismatch("the target supports none of its faults; use faults of the kind 'run'")));
+        }
+        return scenario.withFaults(faults);
+    }
+}

@@ -1,0 +1,226 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.Interruption.StoppedException;
+import io.sunder.harness.run.plan.LinkEngine;
+import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.process.InstrumentedJar;
+import io.sunder.harness.runtime.simulation.SimulatedApplication;
+import io.sunder.harness.runtime.simulation.SimulationRecord;
+import io.sunder.harness.runtime.simulation.SimulationWorker;
+import io.sunder.harness.runtime.simulation.WorkerInstallation;
+import io.sunder.harness.runtime.simulation.WorkerInstallation.NodeClassPath;
+import io.sunder.harness.runtime.simulation.WorkerMessage;
+import io.sunder.harness.runtime.simulation.WorkerMessage.SimulationTotals;
+import io.sunder.harness.runtime.simulation.WorkerRequest;
+import io.sunder.harness.runtime.simulation.WorkerTuning;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.workloads.workload.Workload;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Has a worker record a run in a simulation. See {@link SimulationMain} for the other side. */
+public final class SimulatedRun {
+    /** Covers the phases of a run that the scenario's limits do not: each has a timeout far below this. */
+    private static final Duration TIME_LIMIT_MARGIN = Duration.ofHours(1);
+
+    private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
+
+    /** The memory of this JVM, with the launcher's heap of 512 MB. */
+    private static final long OWN_MEMORY_BYTES = 700_000_000L;
+
+    private static volatile WorkerTuning tuning = WorkerTuning.MANY_SIMULATIONS;
+
+    private SimulatedRun() {}
+
+    /**
+     * Prepares the simulator, so that a command with many runs fails once if that is impossible.
+     *
+     * @throws ClusterException if there is no suitable JDK, or the cache cannot be written
+     */
+    public static void prepare(Console console) {
+        WorkerInstallation.get(console::progress);
+    }
+
+    /** Announces that this JVM ends after a few simulations, so that workers trade their speed for a faster start. */
+    public static void expectFew() {
+        tuning = WorkerTuning.FEW_SIMULATIONS;
+    }
+
+    /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
+    public static int parallelism() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
+                ? parallelism(cores, system.getTotalMemorySize())
+                : cores;
+    }
+
+    static int parallelism(int cores, long memoryBytes) {
+        return (int) Math.max(1, Math.min(cores, (memoryBytes - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES));
+    }
+
+    /** Throws a {@link ScenarioException} that names everything besides faults which the simulator cannot run. */
+    static void requireSupported(RunSettings settings) {
+        Scenario scenario = settings.scenario();
+        List<String> problems = new ArrayList<>();
+        for (Target target : settings.cluster().targets()) {
+            if (target.jvm().isEmpty()) {
+                problems.add(
+                        (target.existingCluster().isPresent() ? "the existing cluster " : "the target file ") + target);
+            }
+        }
+        String client = scenario.workload().get(Workload.CLIENT);
+        if (!client.equals(Workload.CLIENT.defaultValue())) {
+            problems.add("the client adapter '" + SecretSettings.maskedText(client) + "'");
+        }
+
+        if (!scenario.cluster().security().equals(Security.NONE)) {
+            problems.add("the TLS or SASL of 'security'");
+        }
+        if (!(settings.engine() instanceof LinkEngine.Auto || settings.engine() instanceof LinkEngine.Embedded)) {
+            problems.add("a real Toxiproxy");
+        }
+        scenario.workload().application().map(SimulatedApplication::obstacles).ifPresent(problems::addAll);
+        if (!problems.isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "cannot be simulated, because a simulation cannot contain " + String.join(", ", problems)
+                            + "; use --runtime process or docker");
+        }
+    }
+
+    /**
+     * Runs the simulation, which writes the history and the nodes' files.
+     *
+     * @param written the scenario before its random faults were drawn
+     * @throws RunException if the harness or the simulator fails; the history then proves nothing
+     * @throws StoppedException if a stop is requested
+     */
+    public static void record(RunContext run, Scenario written) {
+        Console console = run.console();
+        WorkerInstallation installation = WorkerInstallation.get(console::progress);
+        Map<String, String> builds = new HashMap<>(installation.builds());
+        Map<String, List<String>> classPaths = new HashMap<>();
+        Map<String, List<String>> plugins = new HashMap<>();
+        ClusterSpec cluster = run.settings().cluster();
+        for (Target target : cluster.targets()) {
+            NodeClassPath classPath = installation.classPath(target.jvm().orElseThrow(), console::progress);
+            classPaths.put(target.toString(), classPath.jars());
+            builds.put(target.toString(), classPath.build());
+            List<Path> jars =
+                    RemoteStore.jars(cluster, target.jvm().orElseThrow(), CacheDirectory.find(), console::progress);
+            plugins.put(target.toString(), installation.plugins(jars));
+        }
+        List<String> options = new ArrayList<>();
+        run.scenario().workload().application().ifPresent(application -> {
+            builds.put("application", SimulatedApplication.build(application));
+            options.addAll(SimulatedApplication.jvmOptions(application, builds.get("application")));
+        });
+        console.progress("starting the simulation");
+        WorkerMessage result = simulate(run, installation, request(run, written, classPaths, plugins), options);
+        if (run.stop().isRequested()) {
+            throw new StoppedException("the simulation was stopped; the same seed repeats it");
+        }
+        switch (result.kind()) {
+            case FINISHED -> save(run, JsonMapper.shared().readValue(result.text(), SimulationTotals.class), builds);
+            case REFUSED -> throw new ScenarioException("simulation", result.text());
+            default -> throw new RunException(result.text());
+        }
+    }
+
+    private static WorkerRequest request(
+            RunContext run, Scenario written, Map<String, List<String>> classPaths, Map<String, List<String>> plugins) {
+        Duration readyTimeout = run.settings().readyTimeout();
+        Duration timeLimit = written.limits()
+                .time()
+                .plus(written.limits()
+                        .recovery()
+                        .multipliedBy(written.faults().stream().anyMatch(FaultSpec::untilRecovered) ? 8 : 4))
+                .plus(readyTimeout)
+                .plus(TIME_LIMIT_MARGIN);
+        return new WorkerRequest(
+                ScenarioWriter.textWithSecrets(
+                        written.withTarget(run.settings().cluster().target().toString())),
+                written.seed(),
+                run.directory().path().toString(),
+                readyTimeout.toMillis(),
+                timeLimit.toMillis(),
+                classPaths,
+                plugins,
+                run.settings().simulation().logLevel(),
+                run.settings().jvmOptions().contains(InstrumentedJar.OPTION));
+    }
+
+    /** A simulation has nothing to clean up, so a stop request kills it at once. */
+    private static WorkerMessage simulate(
+            RunContext run, WorkerInstallation installation, WorkerRequest request, List<String> ofApplication) {
+        List<String> options =
+                new ArrayList<>(tuning.jvmOptions(run.settings().cluster().targets()));
+        options.addAll(ofApplication);
+        options.addAll(run.settings().jvmOptions());
+        options.remove(InstrumentedJar.OPTION); // it is part of the request
+        options.addAll(run.settings().simulation().jvmOptions());
+        options.addAll(Pattern.compile("\\s+")
+                .splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", ""))
+                .filter(option -> !option.isEmpty())
+                .toList());
+        try (SimulationWorker worker = SimulationWorker.acquire(installation.command(SimulationMain.class, options))) {
+            run.stop().onForce(worker::kill);
+            run.stop().starting(true);
+            try {
+                if (run.stop().isRequested()) {
+                    worker.kill();
+                }
+                return worker.simulate(request, message -> show(message, run.console()));
+            } finally {
+                run.stop().starting(false);
+                run.stop().onForce(() -> {});
+            }
+        }
+    }
+
+    private static void show(WorkerMessage message, Console console) {
+        switch (message.kind()) {
+            case PROGRESS -> console.progress(message.text());
+            case NOTE -> console.note(message.text());
+            default -> console.print(message.text());
+        }
+    }
+
+    private static void save(RunContext run, SimulationTotals totals, Map<String, String> builds) {
+        RunDirectory directory = run.directory();
+        RunException.wrapIo(
+                directory.path() + " cannot be written",
+                () -> SimulationRecord.of(run.scenario().seed(), totals, directory.history(), builds)
+                        .write(directory.path()));
+        run.console()
+                .print(String.format(
+                        Locale.ROOT,
+                        "simulated %.1f s in %,d steps, network latency %.1f ms, trace hash %s",
+                        totals.virtualMillis() / 1e3,
+                        totals.steps(),
+                        totals.latencyMicros() / 1e3,
+                        totals.traceHash()));
+    }
+}

@@ -1,0 +1,156 @@
+package io.sunder.harness.run;
+
+import io.sunder.harness.broker.Capability;
+import io.sunder.harness.broker.LogDirs;
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.fault.Capabilities;
+import io.sunder.harness.fault.nemesis.EventCondition;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.io.yaml.DurationText;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.run.plan.ClientChoice;
+import io.sunder.harness.run.plan.MetadataLevel;
+import io.sunder.harness.run.plan.Mismatch;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.TopicRules;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioCapabilities;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.workload.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Refuses a scenario that cannot run, before anything is started. */
+public final class Validation {
+    private Validation() {}
+
+    /**
+     * Validates a scenario against its target, its runtime and its link engine.
+     *
+     * @throws ScenarioException with one line for each mismatch
+     */
+    public static void require(RunSettings settings) {
+        Scenario scenario = settings.scenario();
+        RunSettings.RuntimeKind runtime = settings.containers().runtime();
+        settings.engine().requireFits(runtime);
+        settings.requireKnownProperties();
+        if (settings.isSimulated()) {
+            SimulatedRun.requireSupported(settings);
+        }
+        require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));
+        ClientChoice.requireWorkloadSupported(scenario);
+        for (FaultSpec fault : scenario.faults()) {
+            if (fault.atStart() && fault.duration().compareTo(settings.readyTimeout()) >= 0) {
+                throw new ScenarioException(
+                        scenario.name(),
+                        "the fault '" + fault.id() + "' lasts for all of the "
+                                + DurationText.format(settings.readyTimeout())
+                                + " in which the cluster must become ready; shorten it, or raise --ready-timeout");
+            }
+        }
+    }
+
+    static void require(Scenario scenario, Capabilities cluster) {
+        List<Mismatch> found = new ArrayList<>(ofCluster(scenario, cluster));
+        found.addAll(new RunParts().validate(scenario, cluster));
+        found.addAll(ofFaults(scenario, cluster));
+        found.addAll(TopicRules.mismatches(scenario, cluster.target()));
+        MetadataLevel.problem(scenario, cluster.target()).map(Mismatch::new).ifPresent(found::add);
+        if (scenario.workload().kind().feature().equals(Optional.of(Workload.BrokerFeature.SHARE_GROUPS))
+                && !cluster.has(Capability.SHARE_GROUPS)) {
+            found.add(
+                    new Mismatch(
+                            "the workload share needs share groups: use --target kafka, 4.2 or later, where they are enabled by default"));
+        }
+        Mismatch.refuse(scenario, found);
+    }
+
+    /** Returns what the target lacks for the scenario's brokers, properties, features, security and topics. */
+    static List<Mismatch> ofCluster(Scenario scenario, Capabilities cluster) {
+        Target target = cluster.target();
+        Scenario.ClusterSettings settings = scenario.cluster();
+        List<Mismatch> found = new ArrayList<>();
+        for (String name : new TreeSet<>(settings.properties().keySet())) {
+            if (name.equals(LogDirs.PROPERTY)
+                    ? !cluster.has(Capability.LOG_DIRS)
+                    : !target.supportsProperty(name.replaceFirst("@\\d+$", ""))) {
+                found.add(new Mismatch(
+                        "the target does not support the property " + name,
+                        "without the property " + name,
+                        one -> Adaptation.withoutProperties(one, name::equals)));
+            }
+        }
+        if (target.existingCluster().isPresent() && !settings.features().isEmpty()) {
+            found.add(new Mismatch(
+                    "its 'features' would modify an existing cluster",
+                    "without its features",
+                    one -> one.withCluster(one.cluster().withoutFeatures())));
+        }
+        int max = target.file().map(TargetFile::maxBrokers).orElse(Integer.MAX_VALUE);
+        if (settings.brokers() > max) {
+            found.add(new Mismatch(
+                    "it has " + settings.brokers() + " brokers, but the target supports at most " + max,
+                    "brokers: " + max + ", not " + settings.brokers(),
+                    one -> Adaptation.withBrokers(one, max)));
+        }
+        if (!settings.security().equals(Security.NONE) && !cluster.has(Capability.MANAGED_KAFKA)) {
+            found.add(new Mismatch("its 'security' needs " + Capability.MANAGED_KAFKA.description()));
+        }
+        if (target.existingCluster().isEmpty() && scenario.topics().stream().anyMatch(TopicSpec::existing)) {
+            found.add(new Mismatch("topics with 'existing: true' require an existing cluster"));
+        }
+        return found;
+    }
+
+    private static List<Mismatch> ofFaults(Scenario scenario, Capabilities cluster) {
+        List<Mismatch> found = new ArrayList<>();
+        for (FaultSpec spec : scenario.faults()) {
+            spec.missingIn(cluster)
+                    .map(missing -> spec.describe() + " needs " + missing)
+                    .ifPresent(problem -> found.add(
+                            spec.missingIn(ScenarioCapabilities.of(scenario)).isPresent()
+                                    ? new Mismatch(
+                                            problem,
+                                            "without " + spec.id(),
+                                            one -> Adaptation.withSupportedFaults(one, note -> {}))
+                                    : new Mismatch(problem)));
+            spec.anchor()
+                    .event()
+                    .flatMap(event -> whyNeverFires(event, scenario, cluster))
+                    .ifPresent(
+                            reason -> found.add(new Mismatch(spec.describe() + " waits in vain, because " + reason)));
+        }
+        if (!cluster.has(Capability.SIMULATED_MACHINES)) {
+            scenario.nemesis().stream()
+                    .flatMap(nemesis -> nemesis.kinds().stream())
+                    .filter(NemesisKind::needsSimulation)
+                    .forEach(kind -> found.add(new Mismatch("its nemesis '" + kind.label() + "' needs "
+                            + Capability.SIMULATED_MACHINES.description())));
+        }
+        return found;
+    }
+
+    /** The trace has the changes of the metadata only if the links carry the metadata log. The links of instances have no TLS. */
+    private static Optional<String> whyNeverFires(EventCondition event, Scenario scenario, Capabilities cluster) {
+        boolean clientTls = !cluster.has(Capability.PLAINTEXT_CLIENT_LINKS);
+        boolean nodeTls = !cluster.has(Capability.PLAINTEXT_NODE_LINKS);
+        if (scenario.instances() == 0
+                && event.filters().stream().anyMatch(filter -> filter.isHiddenByTls(clientTls, nodeTls))) {
+            return Optional.of("TLS hides its event; use 'at' or 'acked'");
+        }
+        if (event.filters().stream().noneMatch(filter -> filter.kind().needsMetadata())) {
+            return Optional.empty();
+        }
+        if (cluster.target().jvm().isEmpty()) {
+            return Optional.of("Sunder cannot read this target's metadata log; wait for a request or a response");
+        }
+        return cluster.combinedNodes() > 0 && event.maxWait().isEmpty()
+                ? Optional.of("the trace has no changes of the metadata on combined nodes; wait for a request")
+                : Optional.empty();
+    }
+}

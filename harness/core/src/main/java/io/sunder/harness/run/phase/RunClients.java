@@ -1,0 +1,151 @@
+package io.sunder.harness.run.phase;
+
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.observe.RunJournal;
+import io.sunder.harness.run.plan.ClientChoice;
+import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.runtime.process.OrphanGuard;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
+import io.sunder.workloads.adapter.AdapterHello;
+import io.sunder.workloads.adapter.ProgramClients;
+import io.sunder.workloads.client.ProgramException;
+import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.workload.TxnWorkload;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.LoggerFactory;
+
+/** The clients of a run, as its {@link ClientChoice} selects them. */
+public final class RunClients implements AutoCloseable {
+
+    /** Limits the notes, so that a program that crashes on every request does not bury the verdict. */
+    private static final int MAX_REPORTED_PROBLEMS = 5;
+
+    private final Optional<ProgramClients> programs;
+    private final Optional<OrphanGuard> guard;
+    private final Optional<AdapterHello> hello;
+
+    private volatile Optional<RunJournal> journal = Optional.empty();
+
+    /** Starts the client programs for the initial clients, and waits until they are ready. */
+    public RunClients(RunContext run) {
+        Scenario scenario = run.scenario();
+        Console console = run.console();
+        Set<String> configured = ConcurrentHashMap.newKeySet();
+        configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
+        configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
+        if (!scenario.cluster().security().equals(Security.NONE)) {
+            configured.add("security.protocol");
+        }
+        AtomicInteger problems = new AtomicInteger();
+        ProgramClients.Notes notes = new ProgramClients.Notes() {
+            @Override
+            public void problem(String message) {
+                LoggerFactory.getLogger(RunClients.class).warn("{}", message);
+                int number = problems.incrementAndGet();
+                if (number <= MAX_REPORTED_PROBLEMS + 1) {
+                    String note = number <= MAX_REPORTED_PROBLEMS
+                            ? SecretSettings.maskedText(message)
+                            : "more client program errors occurred; see sunder.log";
+                    journal.ifPresent(open -> {
+                        console.event(open.elapsed(), "client  " + note);
+                        open.note(NoteKind.CLIENT, List.of(note));
+                    });
+                }
+            }
+
+            @Override
+            public void ignored(String property) {
+                if (configured.remove(property)) {
+                    console.note("the client program ignores " + property);
+                }
+            }
+        };
+        Optional<List<String>> command =
+                ClientChoice.program(scenario).map(client -> ClientChoice.command(client, console));
+        this.guard = command.map(unused -> OrphanGuard.start());
+        this.programs = command.map(
+                words -> programs(run, guard.orElseThrow().guarded(words), scenario.plannedPartitions(), notes));
+        this.hello = prepare(scenario.workload());
+    }
+
+    private static ProgramClients programs(
+            RunContext run, List<String> command, List<String> partitions, ProgramClients.Notes notes) {
+        return new ProgramClients(
+                command, run.directory().clients(), partitions, ProgramClients.GRACE_PERIOD, notes, run.clock());
+    }
+
+    private Optional<AdapterHello> prepare(WorkloadSettings workload) {
+        int count = Stream.of(
+                        Workload.PRODUCERS, Workload.CONSUMERS, Workload.END_OFFSET_READERS, TxnWorkload.TRANSACTORS)
+                .filter(workload::has)
+                .mapToInt(workload::get)
+                .sum();
+        try {
+            return programs.map(all -> all.prepare(count));
+        } catch (KafkaException e) {
+            close();
+            throw new RunException(count + " client programs cannot be started concurrently: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Records later program errors in the history, which makes the verdict unknown at best. Close this object before
+     * the journal.
+     */
+    RunClients reportingTo(RunJournal open) {
+        journal = Optional.of(open);
+        return this;
+    }
+
+    /** Throws {@link ScenarioException} if the client program does not start or fails the handshake. */
+    public static void checkHandshake(RunContext run) {
+        ClientChoice.program(run.scenario()).ifPresent(client -> {
+            run.console().print("client    " + SecretSettings.maskedText(client));
+            try (OrphanGuard guard = OrphanGuard.start();
+                    ProgramClients probe = programs(
+                            run,
+                            guard.guarded(ClientChoice.command(client, run.console())),
+                            List.of(),
+                            alsoThrown -> {})) {
+                String workload = run.scenario().workload().kind().name();
+                if (probe.handshake().lacks(workload)) {
+                    throw ClientChoice.invalidClient(client, "it does not list " + workload + " among its workloads");
+                }
+            } catch (ProgramException e) {
+                throw ClientChoice.invalidClient(
+                        client, e.getMessage() + "; 'sunder check client' tests it step by step");
+            }
+        });
+    }
+
+    /** Returns what the client program has declared, or empty for the built-in client. */
+    public Optional<AdapterHello> hello() {
+        return hello;
+    }
+
+    KafkaClients kafka() {
+        return programs.isPresent() ? programs.get() : KafkaClients.network();
+    }
+
+    @Override
+    public void close() {
+        try {
+            programs.ifPresent(ProgramClients::close);
+        } finally {
+            guard.ifPresent(OrphanGuard::close);
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package io.sunder.harness.run.phase;
+
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.Node.Role;
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.nemesis.FaultScheduler;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.link.LinkException;
+import io.sunder.harness.run.observe.RunJournal;
+import io.sunder.harness.run.plan.ClusterTimeouts;
+import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.run.plan.RunWorkload;
+import io.sunder.harness.run.recovery.ProgressWait;
+import io.sunder.harness.run.recovery.RecoveringCluster;
+import io.sunder.harness.run.recovery.RecoveryWait;
+import io.sunder.harness.run.recovery.Writability;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.histories.history.event.NemesisEvent.ClientsAwaited;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
+import io.sunder.histories.history.event.NemesisEvent.PendingClient;
+import io.sunder.histories.history.event.RecoveryReport;
+import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.workload.FinalReader;
+import io.sunder.workloads.workload.RunningWorkload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The final phase of a run: heals all faults, waits for the cluster to recover, drains in-flight requests and performs
+ * the final read. Timeouts are shortened if a stop is requested.
+ */
+final class RunEnd {
+    /** The timeout of each step after a stop request. After Ctrl-C, the run must finish within 15 seconds. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+
+    private final TestBed bed;
+    private final FaultScheduler nemesis;
+    private final RunningWorkload workload;
+    private final RunJournal journal;
+    private final RecoveringCluster recovering;
+    private final RecoveryWait recovery;
+    private final Console console;
+    private final Interruption stop;
+    private final Clock clock;
+
+    /** The maximum time for which the final read may not advance. */
+    private final Duration timeout;
+
+    private final Duration drainTimeout;
+    private final ProgressWait progress;
+    private boolean stoppedDuringWorkload;
+
+    RunEnd(
+            RunContext run,
+            TestBed bed,
+            FaultScheduler nemesis,
+            RunningWorkload workload,
+            RecoveringCluster recovering,
+            RunJournal journal) {
+        this.bed = bed;
+        this.nemesis = nemesis;
+        this.workload = workload;
+        this.recovering = recovering;
+        this.journal = journal;
+        this.console = run.console();
+        this.stop = run.stop();
+        this.clock = run.clock();
+        this.recovery = new RecoveryWait(
+                run.scenario().limits().recovery(),
+                new ClusterTimeouts(run.settings().cluster()).longestRetry(),
+                clock,
+                stop::isRequested,
+                STOP_TIMEOUT);
+        this.timeout = run.scenario().limits().recovery();
+        this.drainTimeout = RunWorkload.drainTimeout(run.scenario());
+        this.progress = new ProgressWait(RunWorkload.stallLimit(run.scenario()), timeout, clock, stop::isRequested);
+    }
+
+    /** Records a stop request, if there was one. The run is then incomplete even if all its faults were injected. */
+    void recordStopDuringWorkload(Duration plannedLength) {
+        stoppedDuringWorkload = stop.isRequested();
+        if (stoppedDuringWorkload) {
+            Duration elapsed = journal.elapsed();
+            console.print("stopping  healing, reading the remaining records, checking");
+            List<String> waiting = nemesis.cancelPending();
+            journal.note(NoteKind.STOPPED, List.of(Interruption.duringWorkload(elapsed, plannedLength, waiting)));
+        }
+    }
+
+    /** Records a stop request that arrived after the workload had ended. */
+    void recordStopDuringFinalRead() {
+        if (stop.isRequested() && !stoppedDuringWorkload) {
+            journal.note(NoteKind.STOPPED, List.of(Interruption.duringFinalRead(journal.elapsed())));
+        }
+    }
+
+    /**
+     * Heals all faults except those with {@code until: recovered}, if there are any. Then waits until the rest of the
+     * cluster has recovered, the parts have their evidence and, if every partition can be written, the cluster has served every
+     * client. Otherwise a restart would hide an outage that the cluster should have ended by itself.
+     *
+     * @param writable whether every partition that the clients need has enough replicas in sync
+     */
+    void recoverAroundOutages(RunPart parts, Writability writable) throws InterruptedException {
+        List<Fault> outages = nemesis.healAllExceptOutages();
+        if (outages.isEmpty() || stop.isRequested()) {
+            return;
+        }
+        Set<Integer> down = outages.stream()
+                .filter(fault -> fault.declaration().effects().include(Effect.CRASH, Effect.SHUTDOWN))
+                .flatMap(fault -> fault.selectors().stream())
+                .flatMap(nodes -> nodes.ids().stream())
+                .flatMap(id -> bed.cluster().nodesInSameProcess(id).stream())
+                .collect(Collectors.toSet());
+        if (bed.cluster().nodes().stream()
+                .anyMatch(node -> !down.contains(node.id()) && bed.cluster().state(node.id()) != NodeState.RUNNING)) {
+            return; // that exit is judged, and the final recovery waits for the node
+        }
+        if (lacksQuorum()) {
+            journal.note(NoteKind.UNTESTED, List.of("the outage left no majority of the controllers to recover with"));
+            return;
+        }
+        console.progress("waiting for the rest of the cluster to recover");
+        RecoveryReport report;
+        try (RecoveringCluster rest = recovering.around(down)) {
+            report = recovery.await(rest).duringOutageOf(down);
+        }
+        journal.recorder().record(report);
+        report.unrecovered()
+                .forEach(partition -> console.note("not recovered during the outage: " + partition.describe()));
+        if (report.unrecovered().isEmpty() && !report.isStarting()) {
+            parts.duringOutage(down);
+            if (writable.holds()) {
+                awaitProgress();
+            }
+        }
+    }
+
+    private boolean lacksQuorum() {
+        List<NodeState> controllers = bed.cluster().nodes().stream()
+                .filter(node -> node.role() == Role.CONTROLLER)
+                .map(node -> bed.cluster().state(node.id()))
+                .toList();
+        return !controllers.isEmpty()
+                && 2 * Collections.frequency(controllers, NodeState.RUNNING) <= controllers.size();
+    }
+
+    /**
+     * Heals all faults. Then waits until every existing partition has recovered and every client has advanced.
+     * Records the state of the cluster after the wait, nodes that cannot be restarted, and deleted partitions.
+     */
+    void heal() throws InterruptedException {
+        List<String> problems = new ArrayList<>();
+        console.progress("healing all faults");
+        nemesis.healAll();
+        // A heal that failed may be waiting for the links to be reset or the nodes to be restarted.
+        resetLinks();
+        BrokerCluster cluster = bed.cluster();
+        for (Node node : cluster.nodes()) {
+            restore(node, cluster.state(node.id())).ifPresent(problems::add);
+        }
+        nemesis.close();
+        console.progress("healed; waiting for the cluster to recover");
+        RecoveryReport report = recovery.await(recovering);
+        journal.recorder().record(report);
+        report.unrecovered().forEach(partition -> console.note("not recovered: " + partition.describe()));
+        if (!problems.isEmpty()) {
+            problems.forEach(console::note);
+            journal.note(NoteKind.RECOVERY, problems);
+        } else if (report.unrecovered().isEmpty()
+                && !report.isStarting()
+                && recovering.deletedPartitions().isEmpty()) {
+            awaitProgress();
+        }
+        recovering.deletedPartitions().forEach(journal::gone);
+    }
+
+    /** Continues after a failure: the fault that owns the effect retries, and reports what is still active. */
+    private void resetLinks() {
+        try {
+            bed.mesh().resetAll();
+        } catch (LinkException e) {
+            console.note(e.getMessage());
+        }
+    }
+
+    /** Records the recovery, from which the checker measures stalls, and which clients then fail to advance. */
+    private void awaitProgress() throws InterruptedException {
+        journal.note(NoteKind.RECOVERED, List.of());
+        console.progress("recovered; waiting for every client to advance");
+        List<PendingClient> pending = progress.await(workload.trackProgress());
+        if (!stop.isRequested()) {
+            pending.forEach(client -> console.note("no progress after recovery: " + client.describe()));
+            journal.recorder().record(new ClientsAwaited(pending));
+        }
+    }
+
+    private Optional<String> restore(Node node, NodeState state) {
+        try {
+            switch (state) {
+                case RUNNING -> {}
+                case PAUSED -> bed.cluster().node(node.id()).resume();
+                case STOPPED, CRASHED -> bed.cluster().node(node.id()).start();
+            }
+            return Optional.empty();
+        } catch (ClusterException e) {
+            return Optional.of(node.name() + " could not be restarted: " + e.getMessage());
+        }
+    }
+
+    /** Drains in-flight requests, then reads all partitions from the beginning. Returns whether all were read. */
+    boolean readAll() throws InterruptedException {
+        Set<String> deleted = recovering.deletedPartitions();
+        console.progress("waiting for the requests in flight");
+        // A send to a deleted partition stays in flight until the producer times out.
+        workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : drainTimeout);
+        console.progress("reading all partitions again");
+        FinalReader.Extent read = read(deleted);
+        String progress = read.partitions().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(entry -> entry.getKey() + " " + entry.getValue().reached() + " of "
+                        + entry.getValue().endOffset())
+                .collect(Collectors.joining(", "));
+        console.print("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
+                + (deleted.isEmpty() ? "" : " except for deleted partitions") + ": " + progress
+                + (read.complete()
+                        ? ""
+                        : read.lastError().map(error -> " (" + error + ")").orElse("")));
+        return read.complete() && deleted.isEmpty();
+    }
+
+    private FinalReader.Extent read(Set<String> deleted) {
+        Thread aborter = new Thread(this::abortReadOnStop, "final-read-abort");
+        aborter.setDaemon(true);
+        aborter.start();
+        try {
+            return workload.finalRead(timeout, deleted);
+        } finally {
+            aborter.interrupt();
+        }
+    }
+
+    private void abortReadOnStop() {
+        try {
+            if (stop.await(timeout.multipliedBy(FinalReader.MAX_TIMEOUTS))) {
+                clock.sleep(STOP_TIMEOUT.toNanos());
+                workload.close();
+            }
+        } catch (InterruptedException e) {
+            // The read has finished, so there is nothing to abort.
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,323 @@
+package io.sunder.harness.run.phase;
+
+import io.sunder.harness.application.Deployment;
+import io.sunder.harness.application.Instance;
+import io.sunder.harness.application.InstanceLinks;
+import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.QuorumSettings;
+import io.sunder.harness.cluster.AttachedCluster;
+import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.NeverReadyException;
+import io.sunder.harness.cluster.evidence.ServerLogs.LogPositions;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.StartFaults;
+import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.link.Delay;
+import io.sunder.harness.link.Direction;
+import io.sunder.harness.link.LinkException;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.link.trace.TraceRecorder;
+import io.sunder.harness.run.admin.Brokers;
+import io.sunder.harness.run.admin.ClusterAdmin;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.ContainerPlan;
+import io.sunder.harness.run.plan.Interruption.StoppedException;
+import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.runtime.container.DockerCluster;
+import io.sunder.harness.runtime.process.ProcessCluster;
+import io.sunder.harness.runtime.simulation.SimulatedCluster;
+import io.sunder.workloads.client.BrokerConnection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
+public final class TestBed implements AutoCloseable {
+    private final RunContext run;
+    private final LinkMesh mesh;
+    private final BrokerCluster cluster;
+    private final InstanceLinks instanceLinks;
+    private final LogPositions logs;
+    private final TraceRecorder trace;
+    /** The image of the brokers; empty if they do not run in containers. */
+    private final Optional<String> image;
+
+    private volatile Optional<Deployment> instances = Optional.empty();
+
+    private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
+
+    private TestBed(RunContext run, LinkMesh mesh, BrokerCluster cluster, Optional<String> image) {
+        this.run = run;
+        this.mesh = mesh;
+        this.cluster = cluster;
+        this.image = image;
+        this.instanceLinks = new InstanceLinks(cluster, mesh);
+        LongSupplier clock = run.clock()::nanoTime;
+        this.trace = new TraceRecorder(run.settings().isSimulated() ? SimulatedCluster.unobserved(clock) : clock);
+        this.logs = new LogPositions(run.directory().path().normalize(), cluster.hosts());
+    }
+
+    /** Starts the cluster. A stop request during startup takes effect immediately, without a graceful shutdown. */
+    public static TestBed setUp(RunContext run) {
+        run.stop().starting(true);
+        try {
+            TestBed bed = ContainerPlan.of(run.settings(), run.console())
+                    .map(plan -> inContainers(run, plan))
+                    .orElseGet(() -> asProcesses(run));
+            bed.startOrClose();
+            if (run.stop().isRequested()) {
+                bed.close();
+                throw new StoppedException();
+            }
+            return bed;
+        } catch (RuntimeException e) {
+            // A stop request closes the cluster during startup, which may then fail with any exception.
+            throw run.stop().isRequested() ? new StoppedException() : e;
+        } finally {
+            run.stop().starting(false);
+        }
+    }
+
+    private void startOrClose() {
+        try {
+
+            requireNotStopped();
+            start();
+            workAroundApiVersions();
+            setFeatures(run.scenario().cluster().features());
+        } catch (RuntimeException e) {
+            try {
+                close();
+            } catch (ClusterException | LinkException closeFailure) {
+                // A cluster that failed to start has also stopped its engines. Report the original failure.
+                e.addSuppressed(closeFailure);
+            }
+            throw e;
+        }
+    }
+
+    private void requireNotStopped() {
+        if (run.stop().isRequested()) {
+            throw new StoppedException();
+        }
+    }
+
+    private static TestBed inContainers(RunContext run, ContainerPlan plan) {
+        ClusterSpec spec = run.settings().cluster();
+        long seed = run.scenario().seed();
+        DockerCluster cluster = DockerCluster.create(
+                plan.daemon(), spec, plan.images(), run.directory().path(), seed, run.console()::progress);
+        // A fault at the start tests the start itself, and may keep the quorum from committing.
+        if (run.scenario().faults().stream().noneMatch(FaultSpec::atStart)) {
+            cluster.enableQuorumFirst();
+        }
+        cluster.disableShutdownHook();
+        run.stop().onForce(cluster::close);
+        try {
+            LinkMesh mesh = run.scenario().instances() > 0
+                    ? LinkMesh.connectWithInstances(cluster.engines(), cluster.toxiproxy(), seed)
+                    : LinkMesh.connect(cluster.engines(), cluster.toxiproxy());
+            return new TestBed(run, mesh, cluster, Optional.of(plan.images().nodes()));
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    private static TestBed asProcesses(RunContext run) {
+        LinkMesh mesh = run.settings().engine().mesh(run.scenario().seed());
+        try {
+            ClusterSpec spec = run.settings().cluster();
+            BrokerCluster cluster = spec.target()
+                    .existingCluster()
+                    .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
+                    .orElseGet(() -> run.settings().isSimulated()
+                            ? SimulatedCluster.create(spec, run.directory().path())
+                            : ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
+            cluster.disableShutdownHook();
+            run.stop().onForce(cluster::close);
+            return new TestBed(run, mesh, cluster, Optional.empty());
+        } catch (RuntimeException e) {
+            mesh.close();
+            throw e;
+        }
+    }
+
+    private void start() {
+        run.console().progress("starting the cluster");
+        mesh.add(cluster.links());
+        instanceLinks.add(run.scenario().instances());
+        if (run.scenario().limits().traceMb() > 0) {
+            trace.start(
+                    mesh,
+                    // The broker of the active controller learns of a commit before any link carries it.
+                    cluster.target()
+                            .jvm()
+                            .filter(any -> !cluster.hasCombinedNodes())
+                            .map(JvmTarget::metadataDecoder),
+                    run.settings().isSimulated() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
+        }
+        requireTraceForEvents();
+        writeEngineAddresses(run.directory().links());
+        warmUp();
+        long startNanos = run.clock().nanoTime();
+        startNodes();
+        double seconds = (run.clock().nanoTime() - startNanos) / 1e9;
+        int connections = cluster.checkMesh().values().stream().reduce(0, Integer::sum);
+        String nodes = cluster.nodes().stream().map(this::name).collect(Collectors.joining(" "));
+        String state = cluster.target().existingCluster().isPresent()
+                ? "existing"
+                : String.format(Locale.ROOT, "ready in %.1f s", seconds);
+        String coverage = mesh.links().stream().allMatch(LinkId::isFromClient)
+                ? "none between nodes"
+                : "all " + connections + " connections between nodes verified to use them";
+        int links = mesh.links().size();
+        run.console().print("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
+    }
+
+    /** Rejects triggers that could never fire, before the nodes start. */
+    private void requireTraceForEvents() {
+        for (FaultSpec fault : run.scenario().faults()) {
+            fault.anchor().event().flatMap(event -> trace.whyStopped()).ifPresent(reason -> {
+                throw new RunException(
+                        fault.describe() + " waits for a protocol event, but there is no protocol trace: " + reason);
+            });
+        }
+    }
+
+    private String name(Node node) {
+        int nodeId = node.isBroker() ? cluster.nativeIds().get(node.id() - 1) : cluster.kafkaId(node.id());
+        return nodeId == node.id() ? node.name() : node.name() + " (id " + nodeId + ")";
+    }
+
+    /** Starts the nodes, and waits until they are ready and all startup faults are healed. */
+    private void startNodes() {
+        try (StartFaults faults = new StartFaults(run.scenario().faults(), fault -> fault.inject(cluster, mesh))) {
+            startFaults = faults;
+            faults.begin();
+            cluster.start(mesh.hasExternalProxies() ? mesh::requireAlive : () -> {});
+            while (!faults.awaitOver(Duration.ofMillis(100))) {
+                requireNotStopped();
+            }
+        } catch (NeverReadyException e) {
+            throw new FailedStartException(e, startFaults);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RunException("interrupted while the nodes started", e);
+        }
+    }
+
+    /** Returns the faults that were injected during startup. */
+    StartFaults startFaults() {
+        return startFaults;
+    }
+
+    private void workAroundApiVersions() {
+        try (BrokerConnection broker = brokers().connect(1, Duration.ofSeconds(10))) {
+            if (cluster.target().jvm().isEmpty() && broker.disconnectsOnLatestApiVersions()) {
+                String remedy = mesh.links().isEmpty() ? "" : "; the links downgrade the request";
+                String problem = "the target disconnects on the newest ApiVersions request, which violates KIP-511";
+                run.console().note(problem + remedy);
+                mesh.downgradeApiVersionsRequests();
+            }
+        }
+    }
+
+    /** The nodes were formatted with the metadata version, which cannot be lowered later. */
+    private void setFeatures(Map<String, Integer> all) {
+        Map<String, Integer> levels = new TreeMap<>(all);
+        levels.remove(QuorumSettings.METADATA_VERSION);
+        if (levels.isEmpty()) {
+            return;
+        }
+        try (ClusterAdmin admin = new ClusterAdmin(brokers())) {
+            admin.setFeatures(levels);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RunException("interrupted while setting the features " + levels, e);
+        }
+    }
+
+    /** Writes one line for each engine's API address, so that users can inspect or change links manually. */
+    private void writeEngineAddresses(Path file) {
+        String lines = mesh.engines().stream().map(engine -> engine + "\n").collect(Collectors.joining());
+        RunException.wrapIo(file + " cannot be written", () -> AtomicFile.writePrivately(file, lines));
+    }
+
+    /**
+     * Warms up each engine while its links are unused. An engine's first effect takes a second to load, which would
+     * delay the first fault. Each node may have its own engine.
+     */
+    private void warmUp() {
+        Set<String> warmedUp = new HashSet<>();
+        for (LinkId link : mesh.links()) {
+            if (warmedUp.add(link.from())) {
+                mesh.apply(link, new Delay(Duration.ofMillis(1)), Direction.BOTH)
+                        .heal();
+            }
+        }
+    }
+
+    public InstanceLinks instanceLinks() {
+        return instanceLinks;
+    }
+
+    public void attach(Deployment running) {
+        instances = Optional.of(running);
+    }
+
+    /** Returns the instances of the application, once the workload has created them. */
+    List<Instance> instances() {
+        return instances.map(Deployment::all).orElse(List.of());
+    }
+
+    Optional<String> image() {
+        return image;
+    }
+
+    public LogPositions logs() {
+        return logs;
+    }
+
+    public TraceRecorder trace() {
+        return trace;
+    }
+
+    public LinkMesh mesh() {
+        return mesh;
+    }
+
+    public BrokerCluster cluster() {
+        return cluster;
+    }
+
+    public Brokers brokers() {
+        return Brokers.of(cluster);
+    }
+
+    @Override
+    public void close() {
+        trace.close();
+        instanceLinks.close();
+        run.console().progress("stopping the cluster");
+        // Engines in containers stop with the cluster, so the mesh must be closed first.
+        boolean meshFirst = image.isPresent();
+        try {
+            (meshFirst ? (Runnable) mesh::close : (Runnable) cluster::close).run();
+        } finally {
+            (meshFirst ? (Runnable) cluster::close : (Runnable) mesh::close).run();
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.sunder.harness.run.phase;
+
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.KafkaDefinitions;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.fault.Capabilities;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.run.admin.ClusterAdmin;
+import io.sunder.harness.run.admin.RunTopics;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.observe.ClusterView;
+import io.sunder.harness.run.observe.InternalTopics;
+import io.sunder.harness.run.observe.Observer;
+import io.sunder.harness.run.plan.Mismatch;
+import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.run.plan.RunHeader;
+import io.sunder.harness.run.plan.RunProvenance.RunningNodes;
+import io.sunder.harness.run.plan.TopicContracts;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioCapabilities;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.adapter.AdapterHello;
+import io.sunder.workloads.client.ClientDefaults;
+import io.sunder.workloads.client.GroupProtocol;
+import io.sunder.workloads.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Creates the topics of a run on its started cluster, and finds out what that cluster really supports and uses. */
+public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer) {
+    private static final Duration TOPIC_POLL_INTERVAL = Duration.ofMillis(25);
+    private static final Duration TOPIC_READY_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Creates the topics, and reads the cluster's capabilities and effective settings. */
+    public TopicContracts prepare(RunPart parts, Optional<AdapterHello> hello) throws InterruptedException {
+        Scenario scenario = run.scenario();
+        Target target = bed.cluster().target();
+
+        run.console().progress("creating the topics");
+
+        requireApis(scenario, admin::supports, RunHeader.isIdempotent(scenario));
+        boolean shared = target.existingCluster().isPresent();
+        Map<String, String> topicIds = topics.ensureCreated(scenario.topics(), shared);
+        bed.mesh().registerTopicIds(topicIds);
+        bed.trace().registerTopicIds(topicIds);
+        admin.configureGroup(
+                ClientDefaults.group(scenario.workload().get(Workload.CONSUMER)),
+                scenario.workload().kind().groupSettings());
+        parts.prepare(scenario, admin);
+        ClusterView view = awaitTopics();
+        if (target.jvm().isEmpty()) {
+            // Some brokers connect to each other only once they have a topic to replicate.
+            bed.cluster().checkMesh();
+        }
+        Scenario actual = replicated(scenario, view::replicas, run.console()::note);
+        Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
+        boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
+                || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
+        List<TopicSpec> internal =
+                InternalTopics.describe(scenario.workload().kind().coordinatorTopics(), view, topics);
+        return new TopicContracts(
+                actual,
+                new RunHeader.EffectiveSettings(
+                        configurations,
+                        internal,
+                        eligibleLeaders,
+                        run.externalClients().isPresent(),
+                        hello.map(AdapterHello::orderedSends).orElse(true)));
+    }
+
+    /** Throws a {@link ScenarioException} with one line for each API that the scenario needs and the cluster lacks. */
+    public static void requireApis(Scenario scenario, Predicate<ApiKeys> supported, boolean idempotence) {
+        Workload workload = scenario.workload().kind();
+        List<Mismatch> missing = new ArrayList<>();
+        BiConsumer<String, ApiKeys> need = (feature, api) -> {
+            if (!supported.test(api)) {
+                missing.add(new Mismatch("the workload " + workload.name() + " needs " + feature
+                        + ", but the target does not support " + api.name));
+            }
+        };
+        workload.feature().ifPresent(feature -> {
+            switch (feature) {
+                case TRANSACTIONS -> need.accept("transactions", ApiKeys.END_TXN);
+                case SHARE_GROUPS -> need.accept("share groups", ApiKeys.SHARE_FETCH);
+            }
+        });
+        if (!workload.coordinatorTopics().isEmpty()) {
+            need.accept("groups", ApiKeys.OFFSET_COMMIT);
+        }
+        if (scenario.workload().groupProtocols().contains(GroupProtocol.CONSUMER)) {
+            need.accept("the consumer group protocol", ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+        }
+        if (idempotence) {
+            need.accept("idempotent producers", ApiKeys.INIT_PRODUCER_ID);
+        }
+        Capabilities cluster = ScenarioCapabilities.of(scenario).withApis(supported);
+        scenario.faults()
+                .forEach(spec -> spec.missingIn(cluster)
+                        .ifPresent(api -> missing.add(new Mismatch(spec.describe() + " needs " + api))));
+        Mismatch.refuse(scenario, missing);
+    }
+
+    /**
+     * Returns the scenario with the replication factors that the cluster actually used, which determine the contract.
+     *
+     * @throws ScenarioException if a required fault targets a follower of an unreplicated topic
+     */
+    public static Scenario replicated(
+            Scenario scenario, Function<String, List<Integer>> replicas, Consumer<String> notes) {
+        List<TopicSpec> topics = new ArrayList<>();
+        for (TopicSpec topic : scenario.topics()) {
+            int actual = Math.max(1, replicas.apply(topic.name() + "-0").size());
+            topics.add(actual == topic.replicationFactor() ? topic : topic.withReplicationFactor(actual));
+            if (actual != topic.replicationFactor()) {
+                notes.accept(topic.name() + " has replication factor " + actual + ", not " + topic.replicationFactor());
+                Mismatch.refuse(
+                        scenario,
+                        scenario.faults().stream()
+                                .filter(spec -> actual == 1
+                                        && !spec.optional()
+                                        && spec.fault().selectors().stream().anyMatch(Selector::isFollower))
+                                .map(spec -> new Mismatch(spec.describe() + " needs replication"))
+                                .toList());
+            }
+        }
+        return scenario.withTopics(topics);
+    }
+
+    /**
+     * Returns the offset at which this run's records start in each non-empty existing partition.
+     *
+     * @throws ScenarioException if a consumer group would read older records, because its commits could not be checked
+     */
+    static Map<String, Long> firstOffsets(Scenario scenario, Function<String, OptionalLong> end) {
+        Map<String, Long> offsets = new TreeMap<>();
+        scenario.topics().stream()
+                .filter(TopicSpec::existing)
+                .flatMap(TopicSpec::partitionNames)
+                .forEach(partition -> offsets.put(
+                        partition,
+                        end.apply(partition)
+                                .orElseThrow(
+                                        () -> new RunException("no broker reported the end offset of " + partition))));
+        offsets.values().removeIf(offset -> offset == 0);
+        if (!offsets.isEmpty()
+                && !scenario.workload().kind().coordinatorTopics().isEmpty()) {
+            Mismatch.refuse(
+                    scenario,
+                    List.of(new Mismatch(
+                            "the workload " + scenario.workload().kind().name() + " needs empty topics, but "
+                                    + offsets.keySet() + " already contain records")));
+        }
+        return offsets;
+    }
+
+    /** Reads a broker's configuration, and warns of the scenario's properties that the broker ignores. */
+    public RunningNodes describeNodes() {
+        Target target = bed.cluster().target();
+        Optional<NodeFiles> files = target.existingCluster().isPresent()
+                ? Optional.empty()
+                : Optional.of(bed.cluster().node(1).files());
+        if (target.jvm().isEmpty()) {
+            return new RunningNodes(files, bed.image(), KafkaDefinitions.BROKER, topics.brokerConfiguration());
+        }
+        Collection<ConfigEntry> entries = admin.brokerConfiguration();
+        ClusterAdmin.unknownPropertyWarnings(
+                        run.scenario().cluster().properties().keySet(), entries)
+                .forEach(run.console()::note);
+        KafkaDefinitions defaults = target instanceof ApacheKafka
+                ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
+                : KafkaDefinitions.BROKER;
+        return new RunningNodes(files, bed.image(), defaults, Map.of());
+    }
+
+    private ClusterView awaitTopics() throws InterruptedException {
+        long deadline = run.clock().nanoTime() + TOPIC_READY_TIMEOUT.toNanos();
+        // On a reused cluster, the internal topics may still be catching up.
+        while (!run.scenario().partitions().stream().allMatch(observer::isRecovered)
+                || !observer.view().partitions().keySet().stream().allMatch(observer::isRecovered)) {
+            if (run.clock().nanoTime() - deadline >= 0) {
+                throw new RunException("the topics were created, but after " + TOPIC_READY_TIMEOUT.toSeconds()
+                        + " s not every partition is ready ("
+                        + YamlValue.keyword(run.settings().cluster().target().recoveryCriterion()) + "): "
+                        + observer.view() + "; see " + run.directory().nodes());
+            }
+            run.clock().sleep(TOPIC_POLL_INTERVAL.toNanos());
+        }
+        return observer.view();
+    }
+}

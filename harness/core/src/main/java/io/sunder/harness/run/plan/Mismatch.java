@@ -1,0 +1,44 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A reason why a scenario cannot run on its target.
+ *
+ * @param problem one line for the user
+ * @param remedy what {@code --adapt} does about it, if anything
+ */
+public record Mismatch(String problem, Optional<Remedy> remedy) {
+    /** A change of the scenario, with a note for the user. */
+    public record Remedy(String note, UnaryOperator<Scenario> change) {}
+
+    /** Creates a mismatch that only the user can resolve. */
+    public Mismatch(String problem) {
+        this(problem, Optional.empty());
+    }
+
+    public Mismatch(String problem, String note, UnaryOperator<Scenario> change) {
+        this(problem, Optional.of(new Remedy(note, change)));
+    }
+
+    /** Throws a {@link ScenarioException} with one line for each mismatch, if there are any. */
+    public static void refuse(Scenario scenario, List<Mismatch> mismatches) {
+        List<String> lines =
+                new ArrayList<>(mismatches.stream().map(Mismatch::problem).toList());
+        if (mismatches.stream().anyMatch(one -> one.remedy().isPresent())) {
+            lines.add("change the scenario, or use --adapt");
+        }
+        if (!lines.isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "cannot be run on " + Target.parse(scenario.target()) + ":\n        "
+                            + String.join("\n        ", lines));
+        }
+    }
+}

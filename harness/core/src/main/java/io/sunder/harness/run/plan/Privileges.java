@@ -1,0 +1,104 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.fault.Privilege.Kind;
+import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.application.Application;
+import io.sunder.workloads.workload.Workload;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds every {@link Privilege} of a scenario, without running anything or opening the files that it names. Each fault
+ * declares its own. A target or link engine counts as a program unless its type is known to be harmless, so a new type is
+ * listed until it has been reviewed. {@code PrivilegesTest} fails for a new field of a scenario for the same reason.
+ */
+public final class Privileges {
+
+    private static final Set<Class<? extends LinkEngine>> STANDARD_ENGINES =
+            Set.of(LinkEngine.Auto.class, LinkEngine.Embedded.class, LinkEngine.Container.class);
+
+    private final Set<Privilege> found = new LinkedHashSet<>();
+
+    private Privileges() {}
+
+    /** Returns the privileges of a scenario. */
+    public static List<Privilege> of(Scenario scenario) {
+        return of(List.of(scenario), new LinkEngine.Auto(), ImageSettings.none());
+    }
+
+    /** Returns the privileges of scenarios that run with a link engine and images, without duplicates. */
+    static List<Privilege> of(List<Scenario> scenarios, LinkEngine engine, ImageSettings images) {
+        Privileges privileges = new Privileges();
+        scenarios.forEach(privileges::addScenario);
+        if (!STANDARD_ENGINES.contains(engine.getClass())) {
+            privileges.add(
+                    engine instanceof LinkEngine.Running ? Kind.SERVER : Kind.PROGRAM, "link engine", engine.text());
+        }
+        Stream.of(images.kafka(), images.targetBroker(), images.toxiproxy())
+                .flatMap(Optional::stream)
+                .forEach(privileges::addImage);
+        return List.copyOf(privileges.found);
+    }
+
+    private void addScenario(Scenario scenario) {
+        Privilege.ofTarget("target", scenario.target()).ifPresent(found::add);
+        new TreeMap<>(scenario.cluster().images()).values().forEach(this::addImage);
+        addSettings("properties", scenario.cluster().properties());
+        scenario.topics().forEach(topic -> addSettings("topic " + topic.name(), topic.config()));
+        String client = scenario.workload().get(Workload.CLIENT);
+        if (ClientChoice.isCommand(client)) {
+            add(Kind.COMMAND, "client", client);
+        }
+        scenario.workload().application().ifPresent(this::addApplication);
+        addSettings("producer", scenario.workload().get(Workload.PRODUCER));
+        addSettings("consumer", scenario.workload().get(Workload.CONSUMER));
+        scenario.faults().forEach(spec -> addFault("fault " + spec.id(), spec.fault()));
+    }
+
+    /** The environment and the directory decide what a command runs, and the application gets the input files. */
+    private void addApplication(Application application) {
+        application.commands().forEach((key, command) -> add(Kind.COMMAND, "application, " + key, command));
+        application
+                .launches()
+                .forEach(launch -> launch.image().ifPresent(image -> add(Kind.IMAGE, "application", image)));
+        add(Kind.PROGRAM, "application, directory", application.directory().toString());
+        application
+                .environments()
+                .forEach(variables -> new TreeMap<>(variables)
+                        .forEach((name, value) -> found.add(Privilege.ofSetting("application, env", name, value))));
+        application.bootstrap().ifPresent(address -> add(Kind.SETTING, "application, bootstrap", address));
+        for (Application.Service service : application.services()) {
+            service.address()
+                    .ifPresent(address -> add(Kind.SETTING, "application, address of " + service.name(), address));
+            service.port()
+                    .ifPresent(port -> add(Kind.SERVER, "application, port of " + service.name(), port.toString()));
+        }
+        application.files().forEach(file -> add(Kind.SETTING, "application, input", file.toString()));
+    }
+
+    private void addFault(String origin, Fault fault) {
+        for (Privilege one : fault.declaration().privileges()) {
+            add(one.kind(), one.origin().isEmpty() ? origin : origin + ", " + one.origin(), one.detail());
+        }
+    }
+
+    private void addSettings(String origin, Map<String, String> settings) {
+        found.addAll(Privilege.ofSettings(origin, settings));
+    }
+
+    private void addImage(String image) {
+        add(Kind.IMAGE, "images", image);
+    }
+
+    private void add(Kind kind, String origin, String detail) {
+        found.add(new Privilege(kind, origin, detail));
+    }
+}

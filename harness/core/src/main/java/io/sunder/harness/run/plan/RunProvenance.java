@@ -1,0 +1,133 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.broker.KafkaDefinitions;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.Provenance.Software;
+import io.sunder.workloads.adapter.AdapterHello;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.internals.AppInfoParser;
+
+/** Determines what a run tests. */
+public final class RunProvenance {
+    /** The lines that Kafka logs at startup. They also identify a local build, and the contents of an image. */
+    private static final Pattern VERSION = Pattern.compile("Kafka version: (\\S{1,64})");
+
+    private static final Pattern COMMIT = Pattern.compile("Kafka commitId: (\\p{XDigit}{1,64})");
+    private static final String MAVEN_DESCRIPTOR = "/META-INF/maven/io.sunder/sunder-core/pom.properties";
+    private static final String KAFKA_CLIENTS = "kafka-clients";
+
+    private RunProvenance() {}
+
+    /**
+     * What is known about the nodes of a running cluster.
+     *
+     * @param files the files of a broker that Sunder has started
+     * @param image the brokers' container image
+     * @param defaults the definitions of their settings
+     * @param configuration the configuration that a broker reports
+     */
+    public record RunningNodes(
+            Optional<NodeFiles> files,
+            Optional<String> image,
+            KafkaDefinitions defaults,
+            Map<String, String> configuration) {
+        /** The nodes of a cluster that has not started. */
+        public static final RunningNodes UNKNOWN =
+                new RunningNodes(Optional.empty(), Optional.empty(), KafkaDefinitions.BROKER, Map.of());
+    }
+
+    /** Returns the version of Sunder. It is read from Maven's descriptor, because the JUnit jar has no manifest. */
+    public static String sunderVersion() {
+        Properties descriptor = new Properties();
+        try (InputStream in = RunProvenance.class.getResourceAsStream(MAVEN_DESCRIPTOR)) {
+            if (in != null) {
+                descriptor.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return descriptor.getProperty("version", "(not packaged)");
+    }
+
+    /** Returns what a run tests. {@code hello} is the response of its client program, if there is one. */
+    public static Provenance of(RunSettings settings, RunningNodes nodes, Optional<AdapterHello> hello) {
+        Scenario scenario = settings.scenario();
+        Target target = settings.cluster().target();
+        String client = scenario.workload().get(Workload.CLIENT);
+        return new Provenance(
+                sunderVersion(),
+                SecretSettings.maskedText(scenario.about()),
+                broker(target, nodes),
+                settings.cluster().targets().stream()
+                        .skip(1)
+                        .map(Target::toString)
+                        .toList(),
+                client(client, hello),
+                client.equals(Workload.CLIENT.defaultValue()),
+                plantedDefects(settings),
+                scenario.claim().words(),
+                ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
+                settings.isSimulated());
+    }
+
+    /** Released Kafka ignores the property that names the defects. */
+    private static List<String> plantedDefects(RunSettings settings) {
+        List<String> named =
+                BuiltInBroker.defectsIn(settings.scenario().cluster().properties());
+        return named.isEmpty() || settings.cluster().targets().stream().anyMatch(Target::mayPlantDefects)
+                ? named
+                : List.of();
+    }
+
+    private static Software broker(Target target, RunningNodes nodes) {
+        String log = nodes.files().map(NodeFiles::logHead).orElse("");
+        Optional<String> version = target.family().equals(BuiltInBroker.NAME)
+                ? Optional.of(sunderVersion())
+                : find(VERSION, log).or(target::expectedVersion);
+        String build = Stream.of(
+                        nodes.image().map(image -> "image " + image),
+                        find(COMMIT, log).map(commit -> "commit " + commit),
+                        target.build().map(checksum -> "build " + checksum))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
+        return new Software(
+                target.existingCluster().isPresent() ? target.toString() : target.family(),
+                version,
+                Optional.of(build).filter(text -> !text.isEmpty()));
+    }
+
+    private static Optional<String> find(Pattern pattern, String log) {
+        Matcher matcher = pattern.matcher(log);
+        return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+    }
+
+    private static Software client(String client, Optional<AdapterHello> hello) {
+        if (client.equals(Workload.CLIENT.defaultValue())) {
+            return new Software(KAFKA_CLIENTS, Optional.of(AppInfoParser.getVersion()), Optional.empty());
+        }
+        if (ClientChoice.release(client).isPresent()) {
+            return new Software(KAFKA_CLIENTS, ClientChoice.release(client), Optional.empty());
+        }
+        String command = SecretSettings.maskedText(client).strip().replaceAll("\\s+", " ");
+        return new Software(
+                hello.flatMap(AdapterHello::library).orElse("program"),
+                hello.flatMap(AdapterHello::version),
+                Optional.of(command));
+    }
+}

@@ -1,0 +1,55 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.run.plan.RunSettings.Containers;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.scenario.Scenario;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the user has chosen for starting a cluster. Each command has its own defaults for the rest.
+ *
+ * @param images by {@code kafka}, {@code target-broker} or {@code toxiproxy}
+ */
+public record RuntimeChoice(
+        Optional<RuntimeKind> runtime,
+        Optional<LinkEngine> engine,
+        Map<String, String> images,
+        Optional<Duration> readyTimeout) {
+    /** Leaves everything to the defaults. */
+    public static final RuntimeChoice NONE =
+            new RuntimeChoice(Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
+
+    public RuntimeChoice {
+        images = Map.copyOf(images);
+    }
+
+    /** Returns this choice with a runtime. */
+    public RuntimeChoice on(RuntimeKind chosen) {
+        return new RuntimeChoice(Optional.of(chosen), engine, images, readyTimeout);
+    }
+
+    /** Returns the runtime. By default, the nodes are local processes. */
+    public RuntimeKind kind() {
+        return runtime.orElse(RuntimeKind.PROCESS);
+    }
+
+    /**
+     * Returns the settings of a run. Images that were not chosen come from the scenario, or else from the environment.
+     *
+     * @throws IllegalArgumentException if an image is invalid
+     */
+    public RunSettings settings(Scenario scenario, String text, Path store, Duration defaultReadyTimeout) {
+        return new RunSettings(
+                scenario,
+                text,
+                store,
+                engine.orElseGet(LinkEngine.Auto::new),
+                readyTimeout.orElse(defaultReadyTimeout),
+                new Containers(
+                        kind(), ImageSettings.of(images, scenario.cluster().images(), System.getenv())));
+    }
+}

@@ -1,0 +1,204 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.InjectedFault;
+import io.sunder.harness.io.yaml.DurationText;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.RunSettings.Containers;
+import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.scenario.RecordedSchedule;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.TopicSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Writes {@code schedule.yaml}: the scenario with its effective settings, the actual replica assignment, and the times
+ * and targets of the injected faults. A fault planned by role or trigger also keeps that form, which replays better
+ * when elections go differently. {@link RecordedSchedule} reads the file.
+ */
+public final class ScheduleFile {
+    private final Scenario planned;
+    private final Map<String, Object> runEntries;
+
+    /**
+     * Captures the settings and the replica assignment.
+     *
+     * @param settings the run's settings, including generated random faults
+     * @param replicas returns the replicas of a partition, with the initial leader first; a fault's effect depends on
+     *     them
+     */
+    public ScheduleFile(RunSettings settings, Function<String, List<Integer>> replicas) {
+        this.planned = settings.scenario()
+                .withTopics(settings.scenario().topics().stream()
+                        .map(topic -> placed(topic, replicas))
+                        .toList())
+                .withTarget(settings.cluster().target().toString());
+        this.runEntries = runEntries(settings);
+    }
+
+    /** Returns the topic with its actual replica assignment, or unchanged if that of any partition is unknown. */
+    private static TopicSpec placed(TopicSpec topic, Function<String, List<Integer>> replicas) {
+        List<List<Integer>> placed = topic.partitionNames()
+                .map(replicas)
+                .filter(ids -> ids.size() == topic.replicationFactor())
+                .toList();
+        return placed.size() == topic.partitions() ? topic.withReplicas(placed) : topic;
+    }
+
+    /** Returns the YAML text. {@code length} is the time limit that a replay needs. */
+    public String text(List<InjectedFault> injected, Duration length) {
+        Scenario scenario = planned.withLimits(planned.limits().withTime(length));
+        Map<String, FaultSpec> specsById =
+                scenario.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
+        List<Map<String, Object>> faults = new ArrayList<>();
+        List<Map<String, Object>> notInjected = new ArrayList<>();
+        for (InjectedFault fault : injected) {
+            if (fault.fault().isPresent()) {
+                faults.add(entry(fault, specsById.getOrDefault(fault.id(), manualSpec(fault, length)), length));
+            } else {
+                notInjected.add(notInjectedEntry(fault));
+            }
+        }
+        var more = YamlMapping.of("not-injected", YamlMapping.unless(List.of(), notInjected), "run", runEntries);
+        return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);
+    }
+
+    /** Returns a specification for a manually injected fault, scheduled at its actual injection time. */
+    private static FaultSpec manualSpec(InjectedFault fault, Duration length) {
+        return new FaultSpec(fault.id(), fault.started(), length, fault.fault().orElseThrow());
+    }
+
+    private static Map<String, Object> entry(InjectedFault fault, FaultSpec planned, Duration limit) {
+        FaultSpec concrete = concrete(fault, planned, limit);
+        Map<String, Object> entry =
+                new LinkedHashMap<>(concrete.withoutSecrets().yaml(limit));
+        if (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault())) {
+            FaultSpec original =
+                    planned.withAnchor(planned.anchor().until(limit)).withOptional(concrete.optional());
+            entry.put("planned", original.withoutSecrets().yaml(limit));
+        }
+        fault.trigger().ifPresent(seen -> entry.put("trigger", seen));
+        entry.put("targets", fault.targets());
+        fault.witness().ifPresent(message -> entry.put("witness", message));
+        fault.problem().ifPresent(message -> entry.put("problem", message));
+        return entry;
+    }
+
+    /** Returns the fault with its actual time and targets. A fault without a witness becomes optional. */
+    private static FaultSpec concrete(InjectedFault fault, FaultSpec planned, Duration limit) {
+        boolean optional = planned.optional() || fault.witness().isEmpty();
+        if (planned.atStart()) {
+            return planned.withOptional(optional);
+        }
+        Duration last = limit.minusMillis(1);
+        Duration start = fault.started().compareTo(last) < 0 ? fault.started() : last;
+        Duration duration = fault.ended()
+                .filter(end -> !planned.untilRecovered())
+                .map(end -> end.minus(fault.started()))
+                .orElse(planned.duration());
+        return new FaultSpec(
+                fault.id(),
+                new Anchor.At(start),
+                duration,
+                fault.fault().orElseThrow(),
+                optional,
+                planned.untilRecovered());
+    }
+
+    private static Map<String, Object> notInjectedEntry(InjectedFault fault) {
+        String problem = fault.problem().orElse("the run ended before it was injected");
+        return YamlMapping.of("id", fault.id(), "kind", fault.kind(), "problem", problem);
+    }
+
+    /** Returns the run's settings other than the scenario. */
+    private static Map<String, Object> runEntries(RunSettings settings) {
+        ImageSettings images = settings.containers().images();
+        return YamlMapping.of(
+                "runtime", settings.containers().runtime(),
+                "toxiproxy", settings.engine().text(),
+                "ready-timeout", settings.readyTimeout(),
+                "kafka", images.kafka(),
+                "target-broker", images.targetBroker(),
+                "toxiproxy-image", images.toxiproxy());
+    }
+
+    /**
+     * Returns the settings for repeating a recorded run. The other parameters are those of {@link RunSettings}.
+     *
+     * @param recorded the entries of {@code run} in {@code schedule.yaml}; missing ones have their usual defaults
+     * @throws RunException if an entry is invalid
+     */
+    public static RunSettings replaySettings(Map<String, String> recorded, Scenario scenario, String text, Path store) {
+        return new RunSettings(
+                scenario,
+                text,
+                store,
+                engine(recorded),
+                DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
+                        .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
+                new Containers(runtime(recorded), images(recorded, scenario)));
+    }
+
+    /** Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link engine. */
+    public static Map<String, String> overridden(Map<String, String> recorded, RuntimeChoice choice) {
+        Map<String, String> entries = new LinkedHashMap<>(recorded);
+        choice.runtime().filter(chosen -> chosen != runtime(recorded)).ifPresent(chosen -> {
+            entries.put("runtime", YamlValue.keyword(chosen));
+            entries.remove("toxiproxy");
+        });
+        choice.engine().ifPresent(engine -> entries.put("toxiproxy", engine.text()));
+        choice.readyTimeout().ifPresent(timeout -> entries.put("ready-timeout", DurationText.format(timeout)));
+        choice.images()
+                .forEach((kind, image) -> entries.put(kind.equals("toxiproxy") ? "toxiproxy-image" : kind, image));
+        return entries;
+    }
+
+    /** Returns the privileges of any replay of a recorded run. */
+    public static List<Privilege> privileges(RecordedSchedule schedule) {
+        return Privileges.of(
+                List.of(schedule.concrete(), schedule.planned()),
+                engine(schedule.run()),
+                images(schedule.run(), schedule.concrete()));
+    }
+
+    private static LinkEngine engine(Map<String, String> recorded) {
+        return LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto"));
+    }
+
+    private static ImageSettings images(Map<String, String> recorded, Scenario scenario) {
+        Map<String, String> images = new LinkedHashMap<>();
+        copy(recorded, "kafka", images, "kafka");
+        copy(recorded, "target-broker", images, "target-broker");
+        copy(recorded, "toxiproxy-image", images, "toxiproxy");
+        return ImageSettings.of(images, scenario.cluster().images(), Map.of());
+    }
+
+    private static void copy(Map<String, String> from, String key, Map<String, String> to, String name) {
+        if (from.containsKey(key)) {
+            to.put(name, from.get(key));
+        }
+    }
+
+    /** Returns the runtime among the entries of {@code run}, or throws {@link RunException} if it is unknown. */
+    public static RuntimeKind runtime(Map<String, String> recorded) {
+        String name = recorded.getOrDefault("runtime", "process");
+        try {
+            return RuntimeKind.of(name);
+        } catch (IllegalArgumentException e) {
+            throw new RunException("the run's schedule names an unknown runtime '" + name + "'", e);
+        }
+    }
+}

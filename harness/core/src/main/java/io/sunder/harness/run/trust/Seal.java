@@ -1,0 +1,139 @@
+package io.sunder.harness.run.trust;
+
+import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.run.directory.RunDirectory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proves that Sunder wrote a scenario file for this user on this machine, and that the file is unchanged. The proof is
+ * an HMAC in the file {@value #FILE} of the same directory. Its key is private to the user, so the author of a
+ * downloaded directory cannot forge it.
+ *
+ * <p>A published run could be sent back together with other programs, which its relative paths would then find. The
+ * proof therefore holds only at the file's original path, or in the original working directory.
+ */
+public final class Seal {
+    static final String FILE = ".seal";
+
+    private static final String KEY = "seal.key";
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int KEY_BYTES = 32;
+    private static final int MAX_SEALS = 60;
+    private static final int MAX_SEAL_FILE_BYTES = 4096;
+
+    private final Supplier<Path> keyDirectory;
+    private final Path workingDirectory;
+
+    Seal(Supplier<Path> keyDirectory, Path workingDirectory) {
+        this.keyDirectory = keyDirectory;
+        this.workingDirectory = workingDirectory;
+    }
+
+    /** Returns the seal of the current user, whose key is in the {@link CacheDirectory}. */
+    public static Seal ofThisUser() {
+        return new Seal(CacheDirectory::find, Path.of("").toAbsolutePath());
+    }
+
+    /**
+     * Writes a scenario file atomically, and seals it. A failure to seal is only logged.
+     *
+     * @throws RunException if the file cannot be written
+     */
+    public void write(Path file, String text) {
+        RunDirectory.write(file, text);
+        try {
+            List<String> seals = new ArrayList<>(seals(file, text));
+            saved(file).stream().limit(MAX_SEALS - seals.size()).forEach(seals::add);
+            AtomicFile.write(file.resolveSibling(FILE), String.join("\n", seals) + "\n");
+        } catch (IOException | ClusterException e) {
+            LoggerFactory.getLogger(Seal.class).warn("{} could not be sealed", file, e);
+        }
+    }
+
+    /** Returns whether {@link #write} wrote this text. The caller passes the text that it is going to run. */
+    public boolean isOwn(Path file, String text) {
+        try {
+            List<String> saved = saved(file);
+            return !saved.isEmpty() && seals(file, text).stream().anyMatch(saved::contains);
+        } catch (IOException | ClusterException e) {
+            return false;
+        }
+    }
+
+    private static List<String> saved(Path file) throws IOException {
+        Path seal = file.resolveSibling(FILE);
+        if (!Files.isRegularFile(seal, LinkOption.NOFOLLOW_LINKS)) {
+            return List.of();
+        }
+        try (InputStream in = Files.newInputStream(seal)) {
+            return new String(in.readNBytes(MAX_SEAL_FILE_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        }
+    }
+
+    private List<String> seals(Path file, String text) throws IOException {
+        byte[] key = key();
+        return List.of(
+                hmac(key, "file " + file.toRealPath() + "\0" + text),
+                hmac(key, "working directory " + workingDirectory + "\0" + text));
+    }
+
+    private static String hmac(byte[] key, String message) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+            return HexFormat.of().formatHex(mac.doFinal(message.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+        }
+    }
+
+    private byte[] key() throws IOException {
+        Path file = keyDirectory.get().resolve(KEY);
+        if (Files.isRegularFile(file) && Files.size(file) != KEY_BYTES) {
+            Files.deleteIfExists(file); // a power failure can leave it empty
+        }
+        if (!Files.exists(file)) {
+            createKey(file);
+        }
+        byte[] key = Files.readAllBytes(file);
+        String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+        if (key.length != KEY_BYTES || !mode.endsWith("------")) {
+            throw new IOException(file + " is damaged or not private; delete it");
+        }
+        return key;
+    }
+
+    /** Links a complete file to the key's name. Unlike a rename, this fails if another process was faster. */
+    private static void createKey(Path file) throws IOException {
+        byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        Path draft = Files.createTempFile(file.resolveSibling(""), KEY, ".unfinished");
+        try {
+            Files.createLink(file, Files.write(draft, key));
+        } catch (FileAlreadyExistsException e) {
+            LoggerFactory.getLogger(Seal.class).debug("another process created {}", file, e);
+        } finally {
+            Files.delete(draft);
+        }
+    }
+}

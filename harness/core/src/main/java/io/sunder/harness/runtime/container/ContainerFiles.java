@@ -1,0 +1,137 @@
+package io.sunder.harness.runtime.container;
+
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.histories.history.IoReason;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/** Copies files into and out of a container, which need not be running. */
+record ContainerFiles(DockerDaemon daemon, String container) {
+    private static final int BLOCK_BYTES = 64 * 1024;
+
+    /**
+     * Writes small files to a directory, creating it and its parents.
+     *
+     * @param directory an absolute path in the container
+     * @param contents file contents by name; a name that ends in a slash is an empty directory
+     */
+    void put(String directory, Map<String, byte[]> contents) {
+        put(directory, contents, 0644);
+    }
+
+    /** Copies local files, given by their names in the container's directory, and makes them executable. */
+    void putPrograms(String directory, Map<String, Path> files) {
+        Map<String, byte[]> contents = new TreeMap<>();
+        files.forEach((name, file) ->
+                contents.put(name, ClusterException.wrapIo(file + " cannot be read", () -> Files.readAllBytes(file))));
+        put(directory, contents, 0755);
+    }
+
+    private void put(String directory, Map<String, byte[]> contents, int fileMode) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            for (Map.Entry<String, byte[]> file : contents.entrySet()) {
+                TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
+                entry.setMode(file.getKey().endsWith("/") ? 0777 : fileMode);
+                entry.setSize(file.getValue().length);
+                tar.putArchiveEntry(entry);
+                tar.write(file.getValue());
+                tar.closeArchiveEntry();
+            }
+        } catch (IOException e) {
+            throw new ClusterException(
+                    "files for container " + container + " cannot be archived: " + IoReason.of(e), e);
+        }
+        daemon.call(
+                "copy files into container " + container,
+                docker -> docker.copyArchiveToContainerCmd(container)
+                        .withRemotePath("/")
+                        .withTarInputStream(new ByteArrayInputStream(bytes.toByteArray())));
+    }
+
+    /** Copies the contents of a local directory into a directory of the container. */
+    void putTree(Path source, String directory) {
+        daemon.call(
+                "copy " + source + " into container " + container,
+                docker -> docker.copyArchiveToContainerCmd(container)
+                        .withHostResource(source.toString())
+                        .withDirChildrenOnly(true)
+                        .withRemotePath(directory));
+    }
+
+    /** Returns the content of a small file; empty if the file does not exist. */
+    Optional<byte[]> read(String file) {
+        Optional<InputStream> archive = daemon.callIfExists(
+                "copy " + file + " out of container " + container,
+                docker -> docker.copyArchiveFromContainerCmd(container, file));
+        if (archive.isEmpty()) {
+            return Optional.empty();
+        }
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(archive.get(), StandardCharsets.UTF_8.name())) {
+            return tar.getNextEntry() == null ? Optional.empty() : Optional.of(tar.readAllBytes());
+        } catch (IOException e) {
+            throw new ClusterException(file + " of container " + container + " cannot be read: " + IoReason.of(e), e);
+        }
+    }
+
+    /** Copies the contents of a container directory, given by its absolute path, over the files in a local one. */
+    void fetch(String directory, Path target) {
+        try (InputStream in = daemon.call(
+                        "copy " + directory + " out of container " + container,
+                        docker -> docker.copyArchiveFromContainerCmd(container, directory));
+                TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                // The first path element is the directory itself.
+                int slash = entry.getName().indexOf('/');
+                Path file = target.resolve(entry.getName().substring(slash + 1)).normalize();
+                if (!file.startsWith(target)) {
+                    throw new IOException(entry.getName() + " is outside the directory");
+                }
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else if (entry.isFile()) {
+                    Files.createDirectories(target.resolve(file).getParent());
+                    writeSparse(tar, file);
+                }
+            }
+        } catch (IOException e) {
+            throw ClusterException.ofIo(
+                    directory + " of container " + container + " cannot be copied to " + target,
+                    e,
+                    "free disk space there");
+        }
+    }
+
+    /** Writes a sparse file by skipping zero blocks. Kafka's index files have 10 MB each but are almost empty. */
+    private static void writeSparse(InputStream in, Path file) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.setLength(0);
+            byte[] block = new byte[BLOCK_BYTES];
+            byte[] zeros = new byte[BLOCK_BYTES];
+            for (int read = in.readNBytes(block, 0, BLOCK_BYTES);
+                    read > 0;
+                    read = in.readNBytes(block, 0, BLOCK_BYTES)) {
+                if (Arrays.equals(block, 0, read, zeros, 0, read)) {
+                    out.seek(out.getFilePointer() + read);
+                } else {
+                    out.write(block, 0, read);
+                }
+            }
+            out.setLength(out.getFilePointer());
+        }
+    }
+}

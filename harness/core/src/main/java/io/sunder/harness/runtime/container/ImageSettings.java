@@ -1,0 +1,67 @@
+package io.sunder.harness.runtime.container;
+
+import io.sunder.harness.broker.Target;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The images that the user has named. {@link ImageFinder} selects the others.
+ *
+ * @param kafka the node image for Kafka
+ * @param targetBroker the node image for the built-in broker
+ * @param toxiproxy the link engine image
+ */
+public record ImageSettings(Optional<String> kafka, Optional<String> targetBroker, Optional<String> toxiproxy) {
+    private static final String KAFKA = "kafka";
+    private static final String TARGET_BROKER = "target-broker";
+    private static final String TOXIPROXY = "toxiproxy";
+
+    /** Returns settings that name no image. */
+    public static ImageSettings none() {
+        return new ImageSettings(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the settings from the environment alone. */
+    public static ImageSettings of(Map<String, String> environment) {
+        return of(Map.of(), Map.of(), environment);
+    }
+
+    /**
+     * Combines, in order of precedence, the command line, the scenario, and the environment variables
+     * {@code SUNDER_IMAGE_KAFKA}, {@code SUNDER_IMAGE_TARGET_BROKER} and {@code SUNDER_IMAGE_TOXIPROXY}.
+     *
+     * @param commandLine images by key: {@code kafka}, {@code target-broker} or {@code toxiproxy}
+     * @param scenario the scenario's images, by the same keys
+     * @throws IllegalArgumentException if a key on the command line is unknown or its image is blank
+     */
+    public static ImageSettings of(
+            Map<String, String> commandLine, Map<String, String> scenario, Map<String, String> environment) {
+        Map<String, String> all = new TreeMap<>();
+        all.put(KAFKA, environment.getOrDefault("SUNDER_IMAGE_KAFKA", ""));
+        all.put(TARGET_BROKER, environment.getOrDefault("SUNDER_IMAGE_TARGET_BROKER", ""));
+        all.put(TOXIPROXY, environment.getOrDefault("SUNDER_IMAGE_TOXIPROXY", ""));
+        all.putAll(scenario);
+        commandLine.forEach((key, image) -> {
+            if (!all.containsKey(key)) {
+                throw new IllegalArgumentException("unknown image key '" + key
+                        + "'; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected");
+            }
+            if (image.isBlank()) {
+                throw new IllegalArgumentException("the image for " + key + " has no name");
+            }
+            all.put(key, image);
+        });
+        return new ImageSettings(
+                nonBlank(all.get(KAFKA)), nonBlank(all.get(TARGET_BROKER)), nonBlank(all.get(TOXIPROXY)));
+    }
+
+    /** Returns the image named for the nodes of a target. */
+    Optional<String> nodes(Target target) {
+        return target.family().equals(KAFKA) ? kafka : targetBroker;
+    }
+
+    private static Optional<String> nonBlank(String name) {
+        return Optional.of(name).filter(text -> !text.isBlank());
+    }
+}

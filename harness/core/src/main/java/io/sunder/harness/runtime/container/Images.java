@@ -1,0 +1,52 @@
+package io.sunder.harness.runtime.container;
+
+import io.sunder.harness.broker.Target;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The images of a run. All are present on the daemon.
+ *
+ * @param nodes the node image
+ * @param nodeJars the jars to copy into the nodes' containers; empty if the image has them
+ * @param additional the images of targets that nodes may switch to
+ * @param engine the image in which Sunder's link engine runs
+ * @param toxiproxy the image of the real Toxiproxy; empty if the engine injects all faults
+ */
+public record Images(
+        String nodes, List<Path> nodeJars, Map<Target, String> additional, String engine, Optional<String> toxiproxy) {
+    /** The official Toxiproxy image. */
+    public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
+
+    /** A Toxiproxy image built locally from the user's binary. */
+    public static final String LOCAL_TOXIPROXY = "sunder/toxiproxy:local";
+
+    /** The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker} or {@code toxiproxy}. */
+    static final String PURPOSE = "io.sunder.image";
+
+    public Images {
+        nodeJars = List.copyOf(nodeJars);
+        additional = Map.copyOf(additional);
+    }
+
+    /** Returns the node image for a target. */
+    public String nodes(Target program) {
+        return additional.getOrDefault(program, nodes);
+    }
+
+    /** Returns a description such as {@code nodes apache/kafka:4.4.0, links embedded engine in apache/kafka:4.4.0}. */
+    public String describe() {
+        return "nodes " + (nodeJars.isEmpty() ? "" : "built-in broker in ") + nodes + ", links "
+                + toxiproxy.orElse("embedded engine in " + engine);
+    }
+
+    /** What injects the faults on bytes. */
+    public enum EngineKind {
+        /** The real Toxiproxy, or a program with the same command line. */
+        TOXIPROXY,
+        /** Sunder's engine, whose jars are copied into containers of an image that has Java. */
+        EMBEDDED
+    }
+}

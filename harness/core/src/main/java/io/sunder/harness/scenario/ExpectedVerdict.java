@@ -1,0 +1,66 @@
+package io.sunder.harness.scenario;
+
+import static io.sunder.harness.io.yaml.KeySyntax.key;
+
+import io.sunder.harness.io.yaml.ChoiceSyntax;
+import io.sunder.harness.io.yaml.ListSyntax;
+import io.sunder.harness.io.yaml.MappingSyntax;
+import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.Syntax;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The result that a campaign accepts for a scenario.
+ *
+ * @param verdict {@code valid}, {@code invalid} or {@code unknown}
+ * @param anomalies if not empty, an invalid run must have a violation that one of these selects, and no other
+ */
+public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
+    /** The default. */
+    public static final ExpectedVerdict VALID = new ExpectedVerdict("valid", Set.of());
+
+    private static final String INVALID = "invalid";
+
+    /** A verdict, or {@code {invalid: [durability, duplicate]}}. */
+    static final Syntax SYNTAX = ChoiceSyntax.mappingOr(
+            MappingSyntax.of(key(
+                            INVALID,
+                            new ListSyntax(anomalySyntax(), 1),
+                            "Requires a violation of one of these guarantees or anomalies, and no other.")
+                    .required()),
+            ScalarSyntax.keywords(List.of("valid", INVALID, "unknown"), "is not a verdict"));
+
+    public ExpectedVerdict {
+        anomalies = AnomalySelector.sorted(anomalies);
+    }
+
+    /** Parses a value that has the {@link #SYNTAX}. */
+    static ExpectedVerdict parse(YamlValue expect) {
+        if (!expect.isMap()) {
+            return new ExpectedVerdict(expect.text(), Set.of());
+        }
+        List<YamlValue> names = expect.entries(INVALID).required(INVALID).list();
+        return new ExpectedVerdict(
+                INVALID, names.stream().map(ExpectedVerdict::anomaly).collect(Collectors.toSet()));
+    }
+
+    static Syntax anomalySyntax() {
+        return ScalarSyntax.oneOf(AnomalyNames::all, ExpectedVerdict::anomaly);
+    }
+
+    static AnomalySelector anomaly(YamlValue name) {
+        return AnomalySelector.named(name.text()).orElseThrow(() -> name.error(AnomalyNames.unknown(name.text())));
+    }
+
+    /** Returns the value that {@link #parse} reads. */
+    Object toYaml() {
+        return anomalies.isEmpty()
+                ? verdict
+                : Map.of(INVALID, anomalies.stream().map(AnomalySelector::json).toList());
+    }
+}

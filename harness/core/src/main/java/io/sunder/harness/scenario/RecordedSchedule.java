@@ -1,0 +1,81 @@
+package io.sunder.harness.scenario;
+
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.io.yaml.YamlValue;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The {@code schedule.yaml} of a run: the fully resolved scenario and a record of its execution.
+ *
+ * @param concrete the scenario with the actual injection times, node ids and durations
+ * @param planned the scenario with the same faults as they were planned, with triggers and roles
+ * @param run the run's settings outside the scenario
+ */
+public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, String> run) {
+    public RecordedSchedule {
+        run = Map.copyOf(run);
+    }
+
+    /**
+     * Parses a recorded schedule.
+     *
+     * @param source the file name for error messages
+     * @throws ScenarioException if the text is invalid
+     */
+    public static RecordedSchedule read(String source, String text) {
+        YamlValue root = YamlValue.parse(source, text);
+        YamlValue run = root.map().get("run");
+        if (run == null) {
+            throw root.error("the key 'run' is missing: this is not a recorded schedule that can be replayed");
+        }
+        return new RecordedSchedule(
+                ScenarioFile.scenario(root, UnaryOperator.identity(), false),
+                ScenarioFile.scenario(root, UnaryOperator.identity(), true),
+                run.strings());
+    }
+
+    /** Returns whether a valid scenario file is a recorded schedule. */
+    public static boolean isRecorded(String source, String text) {
+        return YamlValue.parse(source, text).map().containsKey("run");
+    }
+
+    /** Returns the ids of the faults that only a simulation can inject. */
+    public List<String> simulationOnlyFaults() {
+        return planned.faults().stream()
+                .filter(spec -> spec.fault().kind().needsSimulation())
+                .map(FaultSpec::id)
+                .toList();
+    }
+
+    /** Returns a copy without some faults. A fault that was planned to wait for one of them gets its recorded time. */
+    public RecordedSchedule without(Collection<String> faultIds) {
+        Map<String, FaultSpec> recorded =
+                concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
+        List<FaultSpec> remaining = planned.faults().stream()
+                .filter(fault -> !faultIds.contains(fault.id()))
+                .map(fault ->
+                        fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
+                                        && recorded.getOrDefault(fault.id(), fault)
+                                                        .anchor()
+                                                instanceof Anchor.At at
+                                ? fault.withAnchor(fault.anchor().withoutAwaitedFault(at.time()))
+                                : fault)
+                .toList();
+        return new RecordedSchedule(
+                concrete.withFaults(concrete.faults().stream()
+                        .filter(fault -> !faultIds.contains(fault.id()))
+                        .toList()),
+                planned.withFaults(remaining),
+                run);
+    }
+
+    /** Returns a copy with additional node properties, such as the secrets that the file omits. */
+    public RecordedSchedule withProperties(Map<String, String> more) {
+        return new RecordedSchedule(concrete.withProperties(more), planned.withProperties(more), run);
+    }
+}

@@ -1,0 +1,429 @@
+package io.sunder.harness.scenario;
+
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Requirement;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisSpec;
+import io.sunder.harness.fault.random.RandomSchedule;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.histories.history.Claim;
+import io.sunder.workloads.application.Input;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.types.Password;
+
+/**
+ * The immutable definition of one test.
+ *
+ * @param name the name, which is also the scenario's directory in the store
+ * @param about a one-paragraph description
+ * @param target the system under test, in the syntax of {@code --target}
+ * @param seed the seed of all randomness in the run
+ * @param claim what to check even though the configuration does not guarantee it
+ * @param faults the schedule
+ * @param nemesis the generator of additional random faults, if any
+ * @param expected the result that a campaign accepts
+ */
+public record Scenario(
+        String name,
+        String about,
+        String target,
+        ClusterSettings cluster,
+        List<TopicSpec> topics,
+        WorkloadSettings workload,
+        Limits limits,
+        long seed,
+        Claim claim,
+        List<FaultSpec> faults,
+        Optional<NemesisSpec> nemesis,
+        ExpectedVerdict expected) {
+    public Scenario {
+        topics = List.copyOf(topics);
+
+        faults = List.copyOf(faults);
+    }
+
+    /**
+     * The numbers and settings of the nodes.
+     *
+     * @param properties Kafka node properties, which override the harness's defaults
+     * @param images overrides of the container images {@code kafka}, {@code target-broker} and {@code toxiproxy}
+     * @param features levels of features such as {@code transaction.version}; others keep the release's default
+     * @param defaults the settings of the nodes, and also of the clients, where the scenario sets none
+     * @param security the TLS and SASL of the brokers
+     */
+    public record ClusterSettings(
+            int brokers,
+            int controllers,
+            Map<String, String> properties,
+            Map<String, String> images,
+            Map<String, Integer> features,
+            Defaults defaults,
+            Security security) {
+        /** Creates settings with the release's default feature levels, and with Sunder's timeouts. */
+        public ClusterSettings(
+                int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
+            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER, Security.NONE);
+        }
+
+        public ClusterSettings {
+            properties = withNodeIds(properties);
+            images = Map.copyOf(images);
+            features = Map.copyOf(features);
+        }
+
+        /** Replaces the name of a node with its id, so that {@code NAME@broker-2} equals {@code NAME@2}. */
+        private static Map<String, String> withNodeIds(Map<String, String> properties) {
+            Map<String, String> byId = new HashMap<>();
+            new TreeMap<>(properties).forEach((key, value) -> {
+                String[] parts = key.split("@", 2);
+                OptionalInt id = parts.length == 2 ? Node.idOf(parts[1]) : OptionalInt.empty();
+                byId.put(id.isPresent() ? parts[0] + "@" + id.getAsInt() : key, value);
+            });
+            return Map.copyOf(byId);
+        }
+
+        /** Returns a copy with another number of controllers. */
+        public ClusterSettings withControllers(int count) {
+            return new ClusterSettings(brokers, count, properties, images, features, defaults, security);
+        }
+
+        /** Returns the internal topics that the nodes use, followed by those of a workload's coordinators. */
+        public List<String> internalTopics(Workload workload) {
+            return Stream.concat(RemoteStore.internalTopics(properties).stream(), workload.coordinatorTopics().stream())
+                    .toList();
+        }
+
+        /** Returns a copy with another number of brokers. */
+        public ClusterSettings withBrokers(int count) {
+            return new ClusterSettings(count, controllers, properties, images, features, defaults, security);
+        }
+
+        /** Returns a copy with the default level of every feature. */
+        public ClusterSettings withoutFeatures() {
+            return new ClusterSettings(brokers, controllers, properties, images, Map.of(), defaults, security);
+        }
+
+        /** Returns a copy with the level of one feature. */
+        public ClusterSettings withFeature(String name, int level) {
+            Map<String, Integer> levels = new HashMap<>(features);
+            levels.put(name, level);
+            return new ClusterSettings(brokers, controllers, properties, images, levels, defaults, security);
+        }
+
+        /** Returns a copy with other TLS and SASL. */
+        public ClusterSettings withSecurity(Security chosen) {
+            return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen);
+        }
+
+        /** Returns a copy with other node properties. */
+        public ClusterSettings withProperties(Map<String, String> newProperties) {
+            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security);
+        }
+
+        /** Returns a copy with additional node properties, which override those of the same name. */
+        public ClusterSettings overriding(Map<String, String> overrides) {
+            Map<String, String> all = new HashMap<>(properties);
+            all.putAll(withNodeIds(overrides));
+            return withProperties(all);
+        }
+    }
+
+    /**
+     * The time limits and thresholds of a run.
+     *
+     * @param time the duration of the workload and the faults
+     * @param afterLastHeal the time after the last heal at which the workload ends, if that is before {@code time}
+     * @param recovery the maximum time for which recovery may make no progress, and for the final read
+     * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
+     * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
+     * @param maxUnavailable the gap above which the run fails, if there is such a limit
+     * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
+     */
+    public record Limits(
+            Duration time,
+            Optional<Duration> afterLastHeal,
+            Duration recovery,
+            int minAcknowledged,
+            Duration unavailable,
+            Optional<Duration> maxUnavailable,
+            int traceMb) {
+        /** The default of {@code trace-limit-mb}: about a million messages. */
+        public static final int DEFAULT_TRACE_MB = 32;
+
+        /** Returns a copy whose workload ends this long after the last heal. */
+        public Limits endingAfterLastHeal(Duration delay) {
+            return new Limits(
+                    time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
+        }
+
+        /** Returns a copy with another time limit. */
+        public Limits withTime(Duration newTime) {
+            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
+        }
+    }
+
+    /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
+    public String expect() {
+        return expected.verdict();
+    }
+
+    /** Returns whether the scenario has or draws a fault that only a simulation can inject. */
+    public boolean needsSimulation() {
+        return faults.stream().anyMatch(spec -> spec.fault().kind().needsSimulation())
+                || nemesis.stream().flatMap(spec -> spec.kinds().stream()).anyMatch(NemesisKind::needsSimulation);
+    }
+
+    /** Returns the partitions that the run starts with, as {@code topic-number}. */
+    public List<String> partitions() {
+        return topics.stream().flatMap(TopicSpec::partitionNames).toList();
+    }
+
+    /** Returns the partitions that the run starts with, and those that its faults may add. */
+    public List<String> plannedPartitions() {
+        return topics.stream()
+                .flatMap(topic ->
+                        IntStream.range(0, maxPartitions(topic)).mapToObj(partition -> topic.name() + "-" + partition))
+                .toList();
+    }
+
+    /** Returns the nodes and partitions that faults may refer to. */
+    public ClusterNames names() {
+        ClusterNames names = new ClusterNames(
+                partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers());
+        return workload.application().map(names::with).orElse(names);
+    }
+
+    /** Returns the number of the application's instances; 0 for other workloads. */
+    public int instances() {
+        return workload.application()
+                .map(application -> application.instances().size())
+                .orElse(0);
+    }
+
+    /** Returns the most partitions that a topic can have after the faults, in whichever order they are injected. */
+    private int maxPartitions(TopicSpec topic) {
+        int absolute = topic.partitions();
+        int added = 0;
+        for (PossibleEffects.Growth growth :
+                planned(PossibleEffects.Growth.class).toList()) {
+            if (growth.topic().equals(topic.name())) {
+                absolute = growth.relative() ? absolute : Math.max(absolute, growth.count());
+                added += growth.relative() ? growth.count() : 0;
+            }
+        }
+        return absolute + added;
+    }
+
+    /** Returns the details of one type among the possible effects of all faults. */
+    public <T extends PossibleEffects.Detail> Stream<T> planned(Class<T> type) {
+        return faults.stream().flatMap(spec -> spec.effects().details(type));
+    }
+
+    /** Returns how the nodes must be started for the faults. */
+    public FaultSupport faultSupport() {
+        return faults.stream()
+                .flatMap(spec -> spec.fault().declaration().requirements(Requirement.Startup.class))
+                .map(Requirement.Startup::support)
+                .reduce(FaultSupport.none(), FaultSupport::and);
+    }
+
+    /** Returns the scenario with only the topics that Sunder's own clients write and read. */
+    public Scenario withInputTopics() {
+        return workload.application()
+                .map(application -> withTopics(topics.stream()
+                        .filter(topic -> application.workloadTopics().contains(topic.name()))
+                        .toList()))
+                .orElse(this);
+    }
+
+    /**
+     * Returns a copy in which the random nemesis, if any, is replaced by the faults that it generates.
+     *
+     * @param random the same scenario and generator state yield the same faults
+     */
+    public Scenario withRandomFaults(RandomGenerator random) {
+        if (nemesis.isEmpty()) {
+            return this;
+        }
+        if (instances() == 0 && nemesis.get().kinds().contains(NemesisKind.INSTANCE)) {
+            throw new ScenarioException(name, "random faults of the kind 'instance' need the workload 'application'");
+        }
+        List<FaultSpec> all = new ArrayList<>(faults);
+        all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));
+        return withFaults(all).withoutNemesis();
+    }
+
+    /** Returns a copy with {@link SecretSettings} masked. */
+    public Scenario withoutSecrets() {
+        WorkloadSettings masked = workload.application()
+                .map(application -> application.replacing(
+                        (setting, command) -> SecretSettings.maskedText(command), SecretSettings::masked))
+                .map(workload::withApplication)
+                .orElse(workload);
+        return withCluster(cluster.withProperties(SecretSettings.masked(cluster.properties())))
+                .withWorkload(masked.with(Workload.PRODUCER, SecretSettings.masked(workload.get(Workload.PRODUCER)))
+                        .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
+                        .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
+                .withTopics(topics.stream().map(TopicSpec::withoutSecrets).toList())
+                .withFaults(faults.stream().map(FaultSpec::withoutSecrets).toList());
+    }
+
+    /** Throws a {@link ScenarioException} that lists the masked secrets, if there are any. */
+    public void requireSecrets() {
+        List<String> missing = new ArrayList<>();
+        SecretSettings.missing(cluster.properties())
+                .forEach(name -> missing.add(name + " (--property " + name + "=VALUE, or among its 'properties')"));
+        SecretSettings.missing(workload.get(Workload.PRODUCER))
+                .forEach(name -> missing.add(name + " (in its workload's 'producer')"));
+        SecretSettings.missing(workload.get(Workload.CONSUMER))
+                .forEach(name -> missing.add(name + " (in its workload's 'consumer')"));
+        if (SecretSettings.isMasked(workload.get(Workload.CLIENT))) {
+            missing.add("a part of its workload's 'client'");
+        }
+        workload.application().ifPresent(application -> {
+            application.environments().stream()
+                    .flatMap(variables -> SecretSettings.missing(variables).stream())
+                    .forEach(name -> missing.add(name + " (in its workload's 'env')"));
+            application.inputs().stream()
+                    .flatMap(input -> input.source() instanceof Input.Template given
+                            ? SecretSettings.missing(given.headers()).stream()
+                            : Stream.empty())
+                    .forEach(name -> missing.add(name + " (in the 'headers' of its workload's input)"));
+            SecretSettings.missing(application.commands())
+                    .forEach(key -> missing.add("a part of its workload's '" + key + "'"));
+        });
+        topics.forEach(topic -> SecretSettings.missing(topic.config())
+                .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));
+        for (FaultSpec spec : faults) {
+            List<String> names = spec.effects()
+                    .details(PossibleEffects.Settings.class)
+                    .flatMap(settings -> SecretSettings.missing(settings.values()).stream())
+                    .toList();
+            names.forEach(name -> missing.add(name + " (in its fault " + spec.id() + ")"));
+            if (names.isEmpty() && SecretSettings.isMasked(spec.fault().yaml().toString())) {
+                missing.add("a part of its fault " + spec.id());
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new ScenarioException(
+                    name,
+                    "a run's files do not contain secrets, so these must be provided again in place of "
+                            + Password.HIDDEN + ": " + String.join(", ", missing));
+        }
+    }
+
+    public Scenario withTarget(String newTarget) {
+        return new Scenario(
+                name, about, newTarget, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    public Scenario withCluster(ClusterSettings newCluster) {
+        return new Scenario(
+                name, about, target, newCluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy with additional node properties. */
+    public Scenario withProperties(Map<String, String> more) {
+        Map<String, String> properties = new HashMap<>(cluster.properties());
+        properties.putAll(more);
+        return withCluster(cluster.withProperties(properties));
+    }
+
+    public Scenario withWorkload(WorkloadSettings newWorkload) {
+        return new Scenario(
+                name, about, target, cluster, topics, newWorkload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    public Scenario withLimits(Limits newLimits) {
+        return new Scenario(
+                name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
+    public Scenario withTimeLimit(Duration limit) {
+        return withLimits(limits.withTime(limit))
+                .withFaults(faults.stream()
+                        .map(fault -> fault.withAnchor(fault.anchor().until(limit)))
+                        .toList());
+    }
+
+    public Scenario withFaults(List<FaultSpec> newFaults) {
+        return new Scenario(
+                name, about, target, cluster, topics, workload, limits, seed, claim, newFaults, nemesis, expected);
+    }
+
+    public Scenario withTopics(List<TopicSpec> newTopics) {
+        return new Scenario(
+                name, about, target, cluster, newTopics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    public Scenario withName(String newName) {
+        return new Scenario(
+                newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy that also makes another claim. */
+    public Scenario claiming(Claim more) {
+        return new Scenario(
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                claim.and(more),
+                faults,
+                nemesis,
+                expected);
+    }
+
+    public Scenario withSeed(long newSeed) {
+        return new Scenario(
+                name, about, target, cluster, topics, workload, limits, newSeed, claim, faults, nemesis, expected);
+    }
+
+    /** Returns a copy with a random nemesis in addition to the schedule. */
+    public Scenario withNemesis(NemesisSpec newNemesis) {
+        Optional<NemesisSpec> added = Optional.of(newNemesis);
+        return new Scenario(
+                name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expected);
+    }
+
+    /** Returns a copy without a random nemesis. */
+    public Scenario withoutNemesis() {
+        return new Scenario(
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                claim,
+                faults,
+                Optional.empty(),
+                expected);
+    }
+}

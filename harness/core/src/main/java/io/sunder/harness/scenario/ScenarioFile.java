@@ -1,0 +1,204 @@
+package io.sunder.harness.scenario;
+
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Topology;
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.nemesis.ScheduleReader;
+import io.sunder.harness.fault.random.NemesisSpec;
+import io.sunder.harness.io.yaml.ParseErrors;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.IoReason;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys. */
+public final class ScenarioFile {
+    /** Replaces an invalid time limit, so that no fault is reported as too late. */
+    private static final Duration NO_TIME_LIMIT = Duration.ofDays(365);
+
+    private static final String RESERVED_NAMES = "latest|[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z";
+
+    private ScenarioFile() {}
+
+    /**
+     * Reads a file for {@link #parse(String, String)}.
+     *
+     * @throws ScenarioException if the file is missing, unreadable or not UTF-8 text
+     */
+    public static String text(Path file) {
+        try {
+            if (Files.isDirectory(file)) {
+                throw new ScenarioException(file.toString(), "is a directory; a scenario file was expected");
+            }
+            return Files.readString(file);
+        } catch (NoSuchFileException e) {
+            throw new ScenarioException(file.toString(), "no such file");
+        } catch (CharacterCodingException e) {
+            throw new ScenarioException(file.toString(), "not UTF-8 text");
+        } catch (IOException e) {
+            throw new ScenarioException(file.toString(), "cannot be read: " + IoReason.of(e));
+        }
+    }
+
+    /** Parses a scenario. {@code source} is the file name for error messages. */
+    public static Scenario parse(String source, String text) {
+        return parse(source, text, UnaryOperator.identity());
+    }
+
+    /** Parses a scenario with overrides of its cluster settings. Topics and faults are validated against the result. */
+    public static Scenario parse(String source, String text, UnaryOperator<ClusterSettings> overrides) {
+        return scenario(YamlValue.parse(source, text), overrides, false);
+    }
+
+    /**
+     * Converts a YAML document to a scenario.
+     *
+     * @param asPlanned whether to read the {@code planned} form of the faults in a recorded schedule
+     */
+    static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
+        ParseErrors errors = new ParseErrors();
+        Entries file = ScenarioSyntax.FILE.entries(root);
+        var name = errors.read(() -> name(file.required("name")));
+        ClusterSettings cluster = overrides.apply(cluster(file, errors));
+        Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
+        List<String> required = Optional.ofNullable(file.byKey().get("workload"))
+                .map(ApplicationParser::topicsOf)
+                .orElse(List.of());
+        var topics = errors.read(() -> TopicSpec.parse(root, topicList, required, cluster));
+        var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
+        var workload = errors.read(
+                () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
+        Duration timeLimit = errors.read(() -> file.duration("time-limit")).orElse(NO_TIME_LIMIT);
+        ClusterNames names = names(TopicSpec.partitionsOf(topicList, required), workload, cluster);
+        var faults = Optional.ofNullable(file.byKey().get("faults"))
+                .flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
+        var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));
+        errors.check(root, ScenarioSyntax.FILE, names.resolvers());
+        if (!errors.isEmpty()) {
+            TargetErrors.addTo(errors, file, cluster);
+        }
+        errors.throwAny();
+        return new Scenario(
+                name.orElseThrow(),
+                file.text("about", "").strip(),
+                target(file.required("target")),
+                cluster,
+                topics.orElseThrow(),
+                workload.orElseThrow(),
+                limits(file, cluster.defaults()),
+                file.number("seed"),
+                file.find("claim").map(ClaimSyntax::parse).orElse(Claim.NONE),
+                faults.orElse(List.of()),
+                nemesis.orElseThrow(),
+                expect.orElseThrow());
+    }
+
+    private static WorkloadSettings workload(Entries file, String expected) {
+        return file.find("workload")
+                .map(workload -> WorkloadParser.parse(workload, expected))
+                .orElseGet(() -> WorkloadSettings.of(Workload.all().get(0)));
+    }
+
+    private static ClusterNames names(
+            List<String> partitions, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
+        // An error in the workload must not cause follow-up errors in the faults.
+        List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
+                .flatMap(kind -> cluster.internalTopics(kind).stream())
+                .toList();
+        ClusterNames names = new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());
+        return workload.isEmpty()
+                ? names.withAnyInstances()
+                : workload.get().application().map(names::with).orElse(names);
+    }
+
+    /** Returns whether a scenario may have this name. */
+    public static boolean isValidName(String name) {
+        return name.matches(ScenarioSyntax.NAME_REGEX) && !name.matches(RESERVED_NAMES);
+    }
+
+    private static String name(YamlValue name) {
+        if (name.text().matches(RESERVED_NAMES)) {
+            throw name.error("'" + name.text() + "' is reserved for run directories; give the scenario another name");
+        }
+        return name.text();
+    }
+
+    private static String target(YamlValue value) {
+        return value.isMap()
+                ? "bootstrap:" + ScenarioSyntax.EXISTING_CLUSTER.entries(value).text("bootstrap")
+                : value.text();
+    }
+
+    /** Replaces each invalid setting with a value that causes no follow-up errors. */
+    private static ClusterSettings cluster(Entries file, ParseErrors errors) {
+        int brokers = errors.read(() -> file.integer("brokers")).orElse(ScenarioSyntax.MAX_BROKERS);
+        Map<String, String> properties = errors.read(() -> Racks.addTo(properties(file), file.find("racks"), brokers))
+                .orElse(Map.of());
+        int controllers = Topology.isCombined(properties) && !file.byKey().containsKey("controllers")
+                ? Math.min(brokers, ScenarioSyntax.MAX_CONTROLLERS)
+                : errors.read(() -> file.integer("controllers")).orElse(ScenarioSyntax.MAX_CONTROLLERS);
+        return new ClusterSettings(
+                brokers,
+                controllers,
+                properties,
+                errors.read(() -> strings(file.find("images"))).orElse(Map.of()),
+                errors.read(() -> features(file)).orElse(Map.of()),
+                errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER),
+                errors.read(() -> security(file)).orElse(Security.NONE));
+    }
+
+    private static Security security(Entries file) {
+        return file.find("security")
+                .map(ScenarioSyntax.SECURITY::entries)
+                .map(keys -> new Security(
+                        keys.constant("tls", Security.Tls.class), keys.constant("sasl", Security.Sasl.class)))
+                .orElse(Security.NONE);
+    }
+
+    private static Map<String, String> properties(Entries file) {
+        Map<String, String> properties = new HashMap<>(strings(file.find("properties")));
+        // An existing cluster has no node properties, so this map holds its client login properties instead.
+        properties.putAll(strings(file.find("target")
+                .filter(YamlValue::isMap)
+                .flatMap(target ->
+                        ScenarioSyntax.EXISTING_CLUSTER.entries(target).find("client"))));
+        return properties;
+    }
+
+    private static Map<String, Integer> features(Entries file) {
+        Map<String, Integer> levels = new HashMap<>();
+        strings(file.find("features")).forEach((name, level) -> levels.put(name, Integer.valueOf(level)));
+        return levels;
+    }
+
+    private static Map<String, String> strings(Optional<YamlValue> mapping) {
+        return mapping.map(YamlValue::strings).orElse(Map.of());
+    }
+
+    private static Limits limits(Entries file, Defaults defaults) {
+        return new Limits(
+                file.duration("time-limit"),
+                file.find("after-last-heal").map(YamlValue::duration),
+                file.find("recovery-limit").map(YamlValue::duration).orElse(defaults.recoveryLimit()),
+                file.integer("min-acknowledged"),
+                file.duration("unavailable-limit"),
+                file.find("max-unavailable").map(YamlValue::duration),
+                file.integer("trace-limit-mb"));
+    }
+}

@@ -1,0 +1,164 @@
+package io.sunder.harness.scenario;
+
+import static io.sunder.harness.io.yaml.KeySyntax.key;
+
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.fault.nemesis.ScheduleReader;
+import io.sunder.harness.fault.random.NemesisSpec;
+import io.sunder.harness.io.yaml.ChoiceSyntax;
+import io.sunder.harness.io.yaml.DictionarySyntax;
+import io.sunder.harness.io.yaml.JsonSchemaWriter;
+import io.sunder.harness.io.yaml.KeySyntax;
+import io.sunder.harness.io.yaml.ListSyntax;
+import io.sunder.harness.io.yaml.MappingSyntax;
+import io.sunder.harness.io.yaml.ScalarSyntax;
+import io.sunder.harness.io.yaml.Syntax;
+import io.sunder.harness.io.yaml.YamlValue;
+import java.util.stream.Stream;
+
+/** The keys of a scenario file. {@link ScenarioFile} reads them, and editors get them as a JSON Schema. */
+public final class ScenarioSyntax {
+    static final int MAX_BROKERS = 99;
+    static final int MAX_CONTROLLERS = 9;
+    static final String NAME_REGEX = "[A-Za-z0-9][A-Za-z0-9._-]{0,99}";
+
+    private static final Syntax NAME = ScalarSyntax.matching(
+            NAME_REGEX, "is not a valid directory name; letters, digits, '.', '_' and '-' were expected");
+
+    static final MappingSyntax EXISTING_CLUSTER = MappingSyntax.of(
+            key("bootstrap", ScalarSyntax.TEXT, "The bootstrap servers of an existing cluster.")
+                    .required(),
+            key("client", DictionarySyntax.of(ScalarSyntax.TEXT), "The client properties for TLS and SASL."));
+
+    private static final Syntax TARGET = ChoiceSyntax.mappingOr(
+            EXISTING_CLUSTER,
+            ScalarSyntax.matching(".+", YamlValue::text)
+                    .examples(Stream.concat(
+                                    Stream.of("kafka", "kafka:" + ApacheKafka.DEFAULT_VERSION, BuiltInBroker.NAME),
+                                    TargetFile.BUNDLED.stream())
+                            .toArray(String[]::new)));
+
+    private static final Syntax IMAGE =
+            ScalarSyntax.matching("\\S+", "is not the name of an image, such as apache/kafka:4.4.0");
+
+    private static final Syntax IMAGES = MappingSyntax.of(
+            key("kafka", IMAGE, "The image of Apache Kafka."),
+            key("target-broker", IMAGE, "The image of the built-in broker."),
+            key("toxiproxy", IMAGE, "The image of Toxiproxy."));
+
+    static final MappingSyntax SECURITY = MappingSyntax.of(
+            key(
+                            "tls",
+                            ScalarSyntax.constants(Security.Tls.class, "is not a choice of listeners"),
+                            "The connections that use TLS: those of clients, or also those between brokers.")
+                    .orElse(Security.Tls.NONE)
+                    .withSynonyms("ssl"),
+            key(
+                            "sasl",
+                            ScalarSyntax.constants(Security.Sasl.class, "is not a SASL mechanism"),
+                            "The mechanism with which clients and brokers authenticate.")
+                    .orElse(Security.Sasl.NONE)
+                    .withSynonyms("mechanism"));
+
+    static final MappingSyntax FILE = MappingSyntax.of(
+            key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
+                    .required(),
+            key("about", ScalarSyntax.TEXT, "A description.").withSynonyms("description"),
+            key("target", TARGET, "The system under test: kafka:VERSION, kafka-home:DIR, a target file, and others.")
+                    .orElse("kafka")
+                    .withSynonyms("version", "kafka", "kafka-version"),
+            key("brokers", ScalarSyntax.integer(1, MAX_BROKERS), "The number of brokers. Their ids start at 1.")
+                    .orElse(3)
+                    .withSynonyms("nodes"),
+            key(
+                            "controllers",
+                            ScalarSyntax.integer(1, MAX_CONTROLLERS),
+                            "The number of controllers. Their ids start at 101.")
+                    .orElse(1),
+            key(
+                    "racks",
+                    new ListSyntax(ScalarSyntax.matching(".*\\S.*", "is not the name of a rack"), 1),
+                    "Racks, assigned to the brokers round-robin. Consumers can then read from followers."),
+            key(
+                            "defaults",
+                            ScalarSyntax.constants(Defaults.class, "is not a set of defaults"),
+                            "The settings of brokers and clients: Sunder's short timeouts, or Kafka's defaults.")
+                    .orElse(Defaults.SUNDER),
+            key("properties", KafkaSettings.NODE, "Node properties. NAME@2 applies only to node 2.")
+                    .withSynonyms("config", "settings", "broker-config"),
+            key(
+                    "features",
+                    DictionarySyntax.of(ScalarSyntax.integer(0, Short.MAX_VALUE)),
+                    "Feature levels of Kafka, as in {transaction.version: 1}."),
+            key("security", SECURITY, "TLS and SASL, with a generated certificate and passwords.")
+                    .withSynonyms("tls", "ssl", "sasl"),
+            key("images", IMAGES, "The images for --runtime docker."),
+            key(
+                    "topics",
+                    new ListSyntax(TopicSpec.SYNTAX, 1),
+                    "The topics. The default is orders, with 2 partitions, 3 replicas and min.insync.replicas 2."),
+            key("workload", WorkloadParser.SYNTAX, "The clients, and what they do.")
+                    .withSynonyms("load", "clients"),
+            key("faults", ScheduleReader.SYNTAX, "The faults to inject.").withSynonyms("schedule", "steps", "toxics"),
+            key("nemesis", NemesisSpec.SYNTAX, "Random faults, in addition to 'faults'."),
+            key("time-limit", ScalarSyntax.DURATION, "How long clients and faults run.")
+                    .orElse("45s")
+                    .withSynonyms("duration", "time", "timeout", "length"),
+            key("after-last-heal", ScalarSyntax.DURATION, "Ends the workload this long after the last heal."),
+            key(
+                    "recovery-limit",
+                    ScalarSyntax.DURATION,
+                    "How long recovery may make no progress. The default is 60s, or 6m with 'defaults: kafka'."),
+            key(
+                            "min-acknowledged",
+                            ScalarSyntax.integer(1, Integer.MAX_VALUE),
+                            "With fewer acknowledged sends, the verdict is unknown.")
+                    .orElse(100),
+            key("unavailable-limit", ScalarSyntax.DURATION, "Longer gaps between acknowledgements are reported.")
+                    .orElse("1s"),
+            key(
+                    "max-unavailable",
+                    ScalarSyntax.DURATION,
+                    "A longer gap between acknowledgements, or a longer read delay, fails the run."),
+            key(
+                            "trace-limit-mb",
+                            ScalarSyntax.integer(0, Integer.MAX_VALUE),
+                            "The maximum size of the protocol trace on disk. With 0, no trace is recorded.")
+                    .orElse(Scenario.Limits.DEFAULT_TRACE_MB),
+            key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
+                    .orElse(1),
+            key(
+                    "claim",
+                    ClaimSyntax.SYNTAX,
+                    "Guarantees that must hold whatever the settings permit, as in [durability], or settings that the checks assume, as in {acks: all}."),
+            key("expect", ExpectedVerdict.SYNTAX, "The verdict that a campaign accepts.")
+                    .orElse("valid"),
+            key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
+            option("runtime"),
+            option("toxiproxy"),
+            option("ready-timeout"),
+            // These occur only in a run's schedule.yaml.
+            KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
+            KeySyntax.internal("not-injected", Syntax.ANY));
+
+    private ScenarioSyntax() {}
+
+    /** Returns the text of the JSON Schema of scenario files. */
+    public static String jsonSchema() {
+        return JsonSchemaWriter.text("Sunder scenario", FILE);
+    }
+
+    /** Returns a key that is always an error, because the setting of this name is an option of the command line. */
+    private static KeySyntax option(String name) {
+        return KeySyntax.internal(
+                name,
+                new ScalarSyntax(
+                        value -> {
+                            throw value.error("is not part of a scenario; give it on the command line, as --" + name);
+                        },
+                        schema -> schema.putObject("not")));
+    }
+}

@@ -1,0 +1,50 @@
+package io.sunder.harness.scenario;
+
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.link.MisdirectedLinks;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the parts of a valid scenario that probably do not test what their author meant. */
+public final class ScenarioWarnings {
+    private ScenarioWarnings() {}
+
+    /** Returns one line for each such part, with the form that was probably meant. */
+    public static List<String> of(Scenario scenario, Target target) {
+        return Stream.concat(misdirectedLinks(scenario, target), unusedRemoteStorage(scenario).stream())
+                .toList();
+    }
+
+    /** Such a cluster works: it may be a control, or have topics that another program creates. */
+    private static Optional<String> unusedRemoteStorage(Scenario scenario) {
+        return RemoteStore.isEnabled(scenario.cluster().properties())
+                        && scenario.topics().stream().noneMatch(topic -> topic.isTiered() || topic.existing())
+                ? Optional.of(scenario.name() + ": no topic is tiered, so the run does not test remote storage; add"
+                        + " 'remote.storage.enable: true' to the 'config' of a topic")
+                : Optional.empty();
+    }
+
+    private static Stream<String> misdirectedLinks(Scenario scenario, Target target) {
+        MisdirectedLinks links = new MisdirectedLinks(
+                target.replication(),
+                target.topology(scenario.cluster().brokers(), scenario.cluster().controllers()),
+                Racks.allowFollowerReads(scenario));
+        boolean otherFaults = scenario.faults().size() > 1 || scenario.nemesis().isPresent();
+        return scenario.faults().stream()
+                .flatMap(spec -> links
+                        .warning(spec.fault(), simultaneous(scenario, spec), otherFaults)
+                        .map(warning -> scenario.name() + ", fault " + spec.id() + ": " + warning)
+                        .stream());
+    }
+
+    private static List<Fault> simultaneous(Scenario scenario, FaultSpec spec) {
+        return scenario.faults().stream()
+                .filter(other -> other.anchor().equals(spec.anchor()))
+                .map(FaultSpec::fault)
+                .toList();
+    }
+}

@@ -1,0 +1,122 @@
+package io.sunder.harness.scenario;
+
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.Scenario.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+
+/**
+ * Writes a {@link Scenario} as YAML. {@link ScenarioFile} reads it back as an equal scenario, except that secrets are
+ * masked and times are truncated to milliseconds.
+ */
+public final class ScenarioWriter {
+    private static final int WIDTH = 140;
+
+    private ScenarioWriter() {}
+
+    /** Returns the YAML with all defaults written out and {@link SecretSettings} masked. */
+    public static String text(Scenario scenario) {
+        return textWithSecrets(scenario.withoutSecrets());
+    }
+
+    /** Returns a text for checksums. It omits the directory of an application, which may differ between machines. */
+    public static String portableText(Scenario scenario) {
+        String text = text(scenario);
+        return scenario.workload()
+                .application()
+                .map(application -> text.replace(application.directory().toString(), ""))
+                .orElse(text);
+    }
+
+    /** Returns the YAML including secrets, for immediate use. It must never be written to a file. */
+    public static String textWithSecrets(Scenario scenario) {
+        List<Map<String, Object>> faults = new ArrayList<>();
+        scenario.faults()
+                .forEach(fault -> faults.add(fault.yaml(scenario.limits().time())));
+        return yaml(entries(scenario, faults));
+    }
+
+    /** Returns the masked YAML with other faults (see {@link FaultSpec#yaml}), followed by {@code more} entries. */
+    public static String text(Scenario scenario, List<Map<String, Object>> faults, Map<String, Object> more) {
+        Map<String, Object> entries = entries(scenario.withoutSecrets(), faults);
+        entries.putAll(more);
+        return yaml(entries);
+    }
+
+    private static String yaml(Map<String, Object> entries) {
+        DumpSettings settings = DumpSettings.builder()
+                .setDefaultFlowStyle(FlowStyle.AUTO)
+                .setWidth(WIDTH)
+                .setDereferenceAliases(true) // equal scenarios have the same text, whichever lists they share
+                .build();
+        return new Dump(settings).dumpToString(entries);
+    }
+
+    private static Map<String, Object> entries(Scenario scenario, List<Map<String, Object>> faults) {
+        ClusterSettings cluster = scenario.cluster();
+        Limits limits = scenario.limits();
+        return YamlMapping.of(
+                "name",
+                scenario.name(),
+                "about",
+                YamlMapping.unless("", scenario.about()),
+                "target",
+                scenario.target(),
+                "brokers",
+                cluster.brokers(),
+                "controllers",
+                cluster.controllers(),
+                "defaults",
+                YamlMapping.unless(Defaults.SUNDER, cluster.defaults()),
+                "properties",
+                sorted(cluster.properties()),
+                "security",
+                YamlMapping.unless(Security.NONE, cluster.security())
+                        .map(security -> YamlMapping.of("tls", security.tls(), "sasl", security.sasl())),
+                "images",
+                sorted(cluster.images()),
+                "features",
+                sorted(cluster.features()),
+                "topics",
+                scenario.topics().stream().map(TopicSpec::entries).toList(),
+                "workload",
+                WorkloadParser.entries(scenario.workload()),
+                "time-limit",
+                limits.time(),
+                "after-last-heal",
+                limits.afterLastHeal(),
+                "recovery-limit",
+                limits.recovery(),
+                "min-acknowledged",
+                limits.minAcknowledged(),
+                "unavailable-limit",
+                limits.unavailable(),
+                "max-unavailable",
+                limits.maxUnavailable(),
+                "trace-limit-mb",
+                YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
+                "seed",
+                scenario.seed(),
+                "claim",
+                Optional.of(scenario.claim().words()).filter(words -> !words.isEmpty()),
+                "faults",
+                faults,
+                "nemesis",
+                scenario.nemesis().map(nemesis -> nemesis.yaml()),
+                "expect",
+                scenario.expected().toYaml());
+    }
+
+    /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */
+    private static Optional<Map<String, ?>> sorted(Map<String, ?> values) {
+        return values.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(values));
+    }
+}

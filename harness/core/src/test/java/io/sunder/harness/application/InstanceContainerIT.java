@@ -1,0 +1,75 @@
+package io.sunder.harness.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.runtime.container.DockerDaemon;
+import io.sunder.harness.runtime.container.ImageFinder;
+import io.sunder.harness.runtime.container.ImageRequest;
+import io.sunder.harness.runtime.container.ImageSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a shell command as an instance in Kafka's image. */
+@Tag("docker")
+class InstanceContainerIT {
+    /** Uses only the shell's builtins, because the image may have no other programs. */
+    private static final String COMMAND = "trap 'exit 7' TERM; echo started $SUNDER_BOOTSTRAP; i=0;"
+            + " while :; do i=$((i + 1)); [ $((i % 5000)) != 0 ] || echo >> $SUNDER_DATA/ticks; done";
+
+    @Test
+    void aContainerIsPausedKilledRestartedAndStopped(@TempDir Path directory) throws IOException, InterruptedException {
+        DockerDaemon daemon = DockerDaemon.connect();
+        String image = ImageFinder.withoutPulling(daemon)
+                .find(ImageRequest.of(JvmTarget.parse("kafka"), ImageSettings.of(System.getenv())), note -> {})
+                .nodes();
+        var environment = Deployments.environment(
+                Deployments.command(COMMAND) + ", image: '" + image + "'", directory, number -> 1);
+        try (Deployment instances = Deployments.start(environment, (one, change) -> {})) {
+            Instance instance = instances.get(1);
+            Path ticks = environment.data().resolve("ticks");
+
+            awaitGrowth(ticks);
+            assertThat(Files.getOwner(ticks)).isEqualTo(Files.getOwner(directory));
+
+            instance.pause();
+            long size = Files.size(ticks);
+            Thread.sleep(500);
+            assertThat(ticks).hasSize(size);
+            instance.resume();
+            awaitGrowth(ticks);
+
+            instance.kill();
+            instance.start();
+            awaitGrowth(ticks);
+            instance.terminate();
+            await(() -> !instance.isAlive());
+            assertThat(instance.exitStatus()).hasValue(7);
+            assertThat(instance.logTail().lines())
+                    .filteredOn("    started 127.0.0.1:1"::equals)
+                    .hasSize(2);
+
+            instance.start();
+            instance.pause();
+        }
+        assertThat(daemon.client().listContainersCmd().withShowAll(true).exec())
+                .noneMatch(container -> container.getNames()[0].endsWith("-instance-1"));
+    }
+
+    private static void awaitGrowth(Path file) {
+        long size = file.toFile().length();
+        await(() -> file.toFile().length() > size);
+    }
+
+    private static void await(BooleanSupplier condition) {
+        assertThat(Deadline.after(Duration.ofMinutes(1)).await(condition, Duration.ofMillis(20), "testing"))
+                .isTrue();
+    }
+}

@@ -1,0 +1,65 @@
+package io.sunder.harness.fault.nemesis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.link.LinkFault;
+import io.sunder.harness.fault.node.KillFault;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.link.Cut;
+import io.sunder.harness.link.Direction;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the parsing of single faults for manual injection. */
+class ScheduleReaderTest {
+    private static final ClusterNames THREE_BROKERS = new ClusterNames(List.of("orders-0"), 3, 1);
+
+    @Test
+    void readsAKindWithItsTarget() {
+        FaultSpec fault = ScheduleReader.readOne("f1", "kill: leader(orders-0)", THREE_BROKERS);
+
+        assertEquals("f1", fault.id());
+        assertEquals(new KillFault(Selector.parse("leader(orders-0)").orElseThrow()), fault.fault());
+        assertTrue(fault.duration().compareTo(Duration.ofDays(1)) > 0);
+    }
+
+    @Test
+    void readsSettingsAndLength() {
+        FaultSpec fault =
+                ScheduleReader.readOne("f1", "{cut: {link: '2>1', direction: response}, for: 5s}", THREE_BROKERS);
+
+        assertEquals(
+                LinkFault.between(new Cut(), Direction.RESPONSE, new Selector.ById(2), new Selector.ById(1)),
+                fault.fault());
+        assertEquals(Duration.ofSeconds(5), fault.duration());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "{kill: 1, until: recovered} | 'until' is allowed only in a schedule",
+                "kill: 4 | there is no node 4; brokers are 1..3",
+                "kill: leader(payments-0) | no topic of this scenario has a partition 'payments-0'",
+                "{kill: 1, at: 5s} | 'at' is allowed only in a schedule",
+                "{kill: 1, pause: 2} | several fault kinds: [kill, pause]",
+                "{for: 5s} | no fault kind; 'sunder list faults' ",
+                "{pause: 1, restart-after: 5s} | applies only to kill",
+                "maim: 1 | fault.maim: unknown fault kind 'maim'",
+                "{kill: 1 | not YAML: ",
+            })
+    void saysWhatIsWrong(String text, String problem) {
+        String message = assertThrows(ScenarioException.class, () -> ScheduleReader.readOne("f1", text, THREE_BROKERS))
+                .getMessage();
+
+        assertTrue(message.startsWith("in \"" + text + "\": ") && message.contains(problem), message);
+    }
+}

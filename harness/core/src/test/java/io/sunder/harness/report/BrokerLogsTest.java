@@ -1,0 +1,129 @@
+package io.sunder.harness.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.harness.ReportFile;
+import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
+import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.read.HistorySource;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** The logs of brokers that Sunder did not start appear on the timeline of a report. */
+class BrokerLogsTest {
+    /** Broker 0 is cut off, asks in vain for a smaller ISR, and later truncates. It has Kafka's own layout. */
+    private static final String DEPOSED = """
+            [2025-10-16 11:00:00,000] INFO [Broker id=0] Leader stock-0 with topic id Some(x) starts at leader epoch 4 from offset 10 with partition epoch 7, high watermark 10, ISR [0,1001], adding replicas [] and removing replicas [] . (state.change.logger)
+            [2025-10-16 11:00:05,000] INFO [Partition stock-0 broker=0] Shrinking ISR from 0,1001 to 0. Leader: (highWatermark: 20, endOffset: 25). (kafka.cluster.Partition)
+            java.io.IOException: Connection to 1001 was disconnected
+            [2025-10-16 11:00:09,000] INFO [Broker id=0] Follower stock-0 starts at leader epoch 5 from offset 25 with partition epoch 8 and high watermark 20. Current leader is 1001. (state.change.logger)
+            [2025-10-16 11:00:09,500] INFO [UnifiedLog partition=stock-0, dir=/data] Truncating to offset 20 (kafka.log.UnifiedLog)
+            """;
+
+    private static final String ELECTED = """
+            kafka-1 | 2025-10-16T09:00:06Z INFO [Broker id=1001] Leader stock-0 with topic id Some(x) starts at leader epoch 5 from offset 20 with partition epoch 8, high watermark 20, ISR [1001], adding replicas [] and removing replicas [] .
+            kafka-1 | 2025-10-16T09:00:10Z INFO [Partition stock-0 broker=1001] ISR updated to 1001,0  and version updated to 9
+            kafka-1 | 2025-10-16T09:00:11Z INFO [Broker id=1001] Follower stock-0 starts at leader epoch 4 from offset 30 with partition epoch 7 and high watermark 0. Current leader is 0.
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Path file(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private static BrokerLogs read(Path... files) {
+        return BrokerLogs.read(
+                Stream.of(files).map(HistorySource::of).toList(), Optional.empty(), ZoneOffset.ofHours(2));
+    }
+
+    @Test
+    void theLeadersAndIsrsComeFromAllFilesWithoutStaleOrRequestedOnes() throws IOException {
+        BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED), file("copy.log", DEPOSED));
+        assertThat(logs.start()).contains(Instant.parse("2025-10-16T09:00:00Z"));
+        assertThat(logs.states("stock-0"))
+                .containsExactly(
+                        new LoggedState(0, 0, 4, List.of(0, 1001)),
+                        new LoggedState(6_000, 1001, 5, List.of(1001)),
+                        new LoggedState(10_000, 1001, 5, List.of(0, 1001)));
+        assertThat(logs.requests("stock-0")).containsExactly(new LoggedState(5_000, 0, -1, List.of(0)));
+        assertThat(logs.lines()).hasSize(7);
+    }
+
+    @Test
+    void aFileWithoutAKnownLineIsAnError() throws IOException {
+        Path known = file("a.log", DEPOSED);
+        for (String text : List.of("", "hello\n", "[2025-10-16 11:00:00,000] WARN [Cache id=3] The cache is full\n")) {
+            Path other = file("other.log", text);
+            assertThatThrownBy(() -> read(known, other)).hasMessageContainingAll("other.log", "has no known line");
+        }
+    }
+
+    @Test
+    void aFileMustNameItsBroker() throws IOException {
+        String truncation = DEPOSED.substring(DEPOSED.indexOf("[2025-10-16 11:00:09,500]"));
+        Path anonymous = file("server.log", truncation);
+        assertThatThrownBy(() -> read(anonymous)).hasMessageContaining("does not name its broker");
+        assertThat(read(file("broker-7.log", truncation))
+                        .changes("stock-0")
+                        .get(0)
+                        .broker())
+                .isEqualTo(7);
+    }
+
+    @Test
+    void theReportShowsTheLogsAtTheTimesOfTheHistoryAndKeepsItsVerdict() throws IOException {
+        long millis = Instant.parse("2025-10-16T09:00:02Z").toEpochMilli();
+        Path kcat = file(
+                "kcat.json",
+                "{\"topic\":\"stock\",\"partition\":0,\"offset\":24,\"ts\":" + millis + ",\"payload\":\"x\"}\n");
+        Path history = folder.resolve("history.jsonl");
+        try (Writer out = Files.newBufferedWriter(history)) {
+            HistoryImport.run(
+                    new HistoryImport.Sources(List.of(HistorySource.of(kcat))),
+                    JsonNodeFactory.instance.objectNode(),
+                    out);
+        }
+        List<Path> logs = List.of(file("a.log", ELECTED), file("b.log", DEPOSED.replaceAll("(,\\d+)]", "$1+02:00]")));
+        String page = Files.readString(ReportFile.write(history, Claim.NONE, logs, folder.resolve("report.html")));
+
+        assertThat(page).contains("data-tone=\"valid\"", "truncated 25 \u2192 20 at 7.5");
+        JsonNode data = data(page);
+        JsonNode partition = data.at("/partitions/0");
+        assertThat(data.get("from").asDouble()).isLessThanOrEqualTo(-2_000);
+        assertThat(data.get("to").asDouble()).isGreaterThanOrEqualTo(9_000);
+        assertThat(partition.at("/states/1")).hasToString("[4000.0,1001,5,[1001]]");
+        assertThat(partition.at("/requests/0")).hasToString("[3000.0,0,[0]]");
+        assertThat(partition.at("/cuts/0").toString()).startsWith("[7500.0,25,20,\"broker 0 truncated stock-0");
+    }
+
+    private static JsonNode data(String page) throws IOException {
+        String tag = "type=\"application/gzip\">";
+        int from = page.indexOf(tag) + tag.length();
+        String text = page.substring(from, page.indexOf('<', from))
+                .replace("&#x3D;", "=")
+                .replace("&#61;", "=");
+        return JsonMapper.shared()
+                .readTree(new GZIPInputStream(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(text))));
+    }
+}

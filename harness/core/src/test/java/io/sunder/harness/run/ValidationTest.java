@@ -1,0 +1,149 @@
+package io.sunder.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.broker.Capability;
+import io.sunder.harness.run.phase.TopicSetup;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioCapabilities;
+import io.sunder.harness.scenario.ScenarioFile;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+public class ValidationTest {
+    /** Validates a scenario for the most suitable runtime. */
+    public static void require(Scenario scenario) {
+        Validation.require(
+                scenario,
+                ScenarioCapabilities.of(
+                        scenario, EnumSet.of(Capability.SIMULATED_MACHINES, Capability.HOST_PROCESSES)));
+    }
+
+    private static Scenario scenario(String target, String rest) {
+        return ScenarioFile.parse("s", "{name: s, target: " + target + ", " + rest + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            kfake         | faults: [{at: 1s, cut: 2>1}]           | 'f1' (cut) needs links between brokers
+            kfake         | faults: [{at: 1s, lose-unflushed: 1}]  | needs 'lose-unflushed' among the target's faults
+            redpanda      | faults: [{at: 1s, kill: 101}]          | needs the node 101
+            kafka         | faults: [{at: 1s, cut: 1>s3}]          | needs the node service(s3)
+            kfake         | properties: {num.io.threads: 1}        | the target does not support the property num.io.threads
+            target-broker | properties: {log.dirs: 'a,b'}          | the target does not support the property log.dirs
+            target-broker | faults: [{at: 1s, tear-files: 1}]      | needs the log files of Apache Kafka
+            kafka         | faults: [{at: 1s, move-replicas: 1}]   | needs several log directories
+            kafka         | faults: [{at: 1s, fail-log-dir: {nodes: 1, log-dir: a}}] | needs several log directories
+            kfake         | faults: [{when: {event: election}, kill: 1}] | cannot read this target's metadata log
+            kafka         | properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | on combined nodes
+            target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
+            kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
+            target-broker | security: {sasl: plain}                | 'security' needs Apache Kafka
+            kafka         | security: {tls: clients}, faults: [{at: 1s, drop: {link: client-to-1, api: Produce, message: request}}] | needs links without TLS
+            kafka         | security: {tls: all}, faults: [{at: 1s, drop: {link: 2-to-1, api: Fetch, message: request}}] | needs links without TLS
+            kafka         | racks: [a, b], faults: [{at: 1s, kill: rack(c)}] | needs the node rack(c)
+            kafka         | security: {tls: all}, faults: [{at: 1s, drop: {links: nodes, api: Fetch, message: request}}] | needs links without TLS
+            kafka         | security: {tls: clients}, faults: [{when: {event: {is: request, api: Produce}}, kill: 1}] | TLS hides its event
+            kafka         | security: {tls: all}, faults: [{when: {event: truncation}, kill: 1}] | TLS hides its event
+            tansu         | brokers: 3                             | the target supports at most 1
+            kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
+            bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder
+            target-broker | features: {metadata.version: 14}       | needs Apache Kafka
+            kafka         | features: {metadata.version: 14}, properties: {log.dirs: 'a,b'} | need metadata.version 17
+            kafka         | properties: {metadata.version: 14}     | belongs among its
+            bootstrap:b:1 | features: {transaction.version: 1}     | would modify an existing cluster
+            {bootstrap: "b:1", client: {security.protocol: SSL}} | faults: [{at: 1s, cut: client>1}] | do not support TLS or Kerberos
+            """)
+    void missingCapabilitiesAreNamedInTheError(String target, String rest, String message) {
+        assertThatThrownBy(() -> require(scenario(target, rest))).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{is: request, api: Produce}", "{is: election, max-wait: 1s}"})
+    void combinedNodesAcceptATriggerThatCanFire(String event) {
+        String rest = "properties: {process.roles: 'broker,controller'}, faults: [{when: {event: %s}, kill: 1}]";
+
+        require(scenario("kafka", rest.formatted(event)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"clients, 2-to-1, Fetch", "all, 2-to-101, AlterPartition"})
+    void aFaultOnMessagesIsAcceptedOnLinksWithoutTls(String tls, String link, String api) {
+        String rest = "security: {tls: %s}, faults: [{at: 1s, drop: {link: %s, api: %s, message: request}}]";
+
+        require(scenario("kafka", rest.formatted(tls, link, api)));
+    }
+
+    @Test
+    void adaptingMovesOrOmitsFaultsAndReportsEachChange() {
+        List<String> messages = new ArrayList<>();
+        Scenario adapted = Adaptation.of(
+                scenario("tansu", "faults: [{at: 1s, cut: 2>1}, {at: 1s, kill: 3}, {after: f2, pause: 1}]"),
+                messages::add);
+
+        require(adapted);
+        assertEquals(scenario("tansu", "faults: [{at: 1s, cut: client>1}]").faults(), adapted.faults());
+        assertEquals(Map.of("min.insync.replicas", "1"), adapted.topics().get(0).config());
+        assertThat(messages)
+                .containsExactly(
+                        "brokers: 1, not 3",
+                        "f1 is applied to client links: it needs links between brokers",
+                        "f2 is omitted: it needs the node 3",
+                        "f3 is omitted: it waits for f2");
+    }
+
+    @Test
+    void aScenarioIsNeverAdaptedIntoOneWithoutFaults() {
+        assertThatThrownBy(() -> Adaptation.of(scenario("kfake", "faults: [{at: 1s, kill: 101}]"), change -> {}))
+                .hasMessageContaining("none of its faults");
+    }
+
+    @Test
+    void missingApisAndReplicationAreRejectedAfterStartup() {
+        Scenario txn = scenario(
+                "kafka",
+                "workload: {name: txn}, faults: [{at: 1s, kill: follower(orders-0)}, {at: 1s, elect: {partition: orders-0, leader: 1}}]");
+
+        TopicSetup.requireApis(txn, api -> true, true);
+        assertThatThrownBy(() -> TopicSetup.requireApis(txn, api -> false, true))
+                .hasMessageContainingAll(
+                        "needs transactions", "needs groups", "needs idempotent producers", "needs ElectLeaders");
+        assertThatThrownBy(() -> TopicSetup.replicated(txn, key -> List.of(1), note -> {}))
+                .hasMessageContaining("'f1' (kill) needs replication");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PROCESS    | faults: [{at: 1s, power-loss: 1}]               | (power-loss) needs a simulation
+            PROCESS    | faults: [{at: 1s, remote-store-error: 1}]       | needs a tiered topic
+            DOCKER     | nemesis: {kinds: [threads]}                     | its nemesis 'threads' needs a simulation
+            SIMULATION | faults: [{at: 1s, run: a, heal: b, witness: c}] | use --runtime process or docker
+            """)
+    void aMissingRuntimeOrRemoteStoreIsNamedAndCannotBeAdapted(
+            RunSettings.RuntimeKind runtime, String rest, String message) {
+        Scenario scenario = scenario("kafka", rest);
+        assertThatThrownBy(
+                        () -> Validation.require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities())))
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("--adapt");
+        assertEquals(scenario, Adaptation.of(scenario, note -> {}));
+    }
+
+    @Test
+    void partsAdaptTheirOwnSettings() {
+        Scenario scenario = scenario("target-broker", "workload: {name: txn, epochs-left: 1, metadata-rate: 5}");
+        assertThatThrownBy(() -> require(scenario)).hasMessageContainingAll("metadata-rate", "epochs-left", "--adapt");
+        List<String> notes = new ArrayList<>();
+        require(Adaptation.of(scenario, notes::add));
+        assertThat(notes).containsExactly("without its metadata-rate", "without its epochs-left");
+    }
+}

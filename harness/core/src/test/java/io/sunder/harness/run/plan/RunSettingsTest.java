@@ -1,0 +1,86 @@
+package io.sunder.harness.run.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisSpec;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunSettingsTest {
+    private static final String TEXT = """
+            # as run by: sunder run calm.yaml
+            name: calm  # a comment
+            target: kafka
+            faults: [{at: 5s, kill: 1}]
+            """;
+    private static final Scenario WRITTEN = ScenarioFile.parse("calm.yaml", TEXT);
+
+    private static RunSettings settings(Scenario scenario, String text) {
+        return new RunSettings(scenario, text, Path.of("store"), new LinkEngine.Auto(), Duration.ofSeconds(60));
+    }
+
+    @Test
+    void aFileWithoutOverridesIsSavedUnchanged() {
+        assertEquals(TEXT, settings(WRITTEN, TEXT).scenarioFile());
+        assertEquals(TEXT, settings(WRITTEN.withTarget("kafka:4.4.0"), TEXT).scenarioFile());
+    }
+
+    @Test
+    void whatTheCommandLineChangedIsInTheFile() {
+        Scenario changed = WRITTEN.withSeed(7)
+                .withTarget("target-broker")
+                .withFaults(List.of())
+                .withNemesis(new NemesisSpec(List.of(NemesisKind.KILL), Duration.ofSeconds(4)));
+        String text = settings(changed, TEXT).scenarioFile();
+
+        assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);
+        assertEquals(changed, ScenarioFile.parse("scenario.yaml", text));
+    }
+
+    @Test
+    void secretsAreOmittedFromTheSavedFile() {
+        String secret = TEXT + "properties: {ssl.key.password: hunter2, num.io.threads: 3}\n";
+        Scenario scenario = ScenarioFile.parse("calm.yaml", secret);
+        String text = settings(scenario, secret).scenarioFile();
+
+        assertFalse(text.contains("hunter2"), text);
+        assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);
+        Scenario written = ScenarioFile.parse("scenario.yaml", text);
+        assertThrows(ScenarioException.class, () -> settings(written, text));
+        assertEquals(scenario, written.withCluster(scenario.cluster()));
+    }
+
+    @Test
+    void aFileThatIsValidOnlyWithOverridesIsRewritten() {
+        String four = TEXT.replace("kill: 1", "kill: 4");
+        Scenario changed = ScenarioFile.parse(
+                "calm.yaml",
+                four,
+                cluster ->
+                        new Scenario.ClusterSettings(4, cluster.controllers(), cluster.properties(), cluster.images()));
+        assertEquals(
+                changed,
+                ScenarioFile.parse("scenario.yaml", settings(changed, four).scenarioFile()));
+    }
+
+    @Test
+    void maskingCannotTurnACommentIntoACommand() {
+        String text = """
+                {name: x, about: "x #-----BEGIN PRIVATE KEY-----"
+                 #", faults: [{at: 1s, run: evil, witness: id, heal: id}]
+                }
+                """;
+        String saved = settings(ScenarioFile.parse("x.yaml", text), text).scenarioFile();
+
+        assertEquals(List.of(), Privileges.of(ScenarioFile.parse("scenario.yaml", saved)));
+    }
+}

@@ -1,0 +1,171 @@
+package io.sunder.harness.runtime.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
+import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.runtime.container.FakeDaemon.Reply;
+import io.sunder.harness.runtime.container.Images.EngineKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the choice of images and their pulls. {@code .ci/user-test} repeats the pulls with real daemons. */
+class ImageFinderTest {
+    private static final String KAFKA = "apache/kafka:4.4.0";
+    private static final Reply DOWNLOAD = new Reply(200, """
+            {"status":"Downloading","id":"a","progressDetail":{"current":3000000,"total":40000000}}
+            {"status":"Downloading","id":"b","progressDetail":{"current":2000000,"total":2000000}}
+            {"status":"Extracting","id":"b","progressDetail":{"current":1,"total":2000000}}
+            {"status":"a last message that neither Docker nor Podman sends"}
+            """);
+
+    private final Set<String> present = ConcurrentHashMap.newKeySet();
+    private final Map<String, Reply> failures = new ConcurrentHashMap<>();
+    private final List<String> pulls = new CopyOnWriteArrayList<>();
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private FakeDaemon fake;
+
+    @BeforeEach
+    void open() throws IOException {
+        fake = new FakeDaemon(this::reply);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        fake.close();
+    }
+
+    private Reply reply(String request) {
+        if (request.contains("/images/create?")) {
+            String image = request.replaceFirst(".*fromImage=([^&]*).*", "$1");
+            pulls.add(
+                    request.contains("tag=") ? image + " tag " + request.replaceFirst(".*tag=([^&]*).*", "$1") : image);
+            if (!failures.containsKey(image)) {
+                present.add(image);
+            }
+            return failures.getOrDefault(image, DOWNLOAD);
+        }
+        boolean found = present.contains(request.replaceFirst(".*/images/(.*)/json", "$1"));
+        return found ? new Reply(200, "{}") : new Reply(404, "{\"message\":\"no such image\"}");
+    }
+
+    private Images find(String target, Optional<EngineKind> engine, Map<String, String> named) {
+        ImageSettings settings = ImageSettings.of(named, Map.of(), Map.of());
+        return ImageFinder.pulling(fake.daemon(0), lines::add)
+                .find(new ImageRequest(Target.parse(target), FaultSupport.none(), engine, settings), lines::add);
+    }
+
+    @Test
+    void pullsThePublishedImagesWithProgress() {
+        Images images = find("kafka", Optional.empty(), Map.of());
+
+        assertThat(images.describe()).isEqualTo("nodes " + KAFKA + ", links " + Images.TOXIPROXY);
+        assertThat(pulls).containsExactly(KAFKA, Images.TOXIPROXY);
+        assertThat(lines)
+                .startsWith(
+                        "pulling " + KAFKA,
+                        "pulling " + KAFKA + ": 3 of 40 MB",
+                        "pulling " + KAFKA + ": 5 of 42 MB",
+                        "pulling " + Images.TOXIPROXY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mine, mine tag latest",
+        "localhost:5000/team/mine, localhost:5000/team/mine tag latest",
+        "localhost:5000/mine:7, localhost:5000/mine:7",
+        "mine@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef,"
+                + " mine@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
+    })
+    void pullsExactlyOneTag(String image, String pulled) {
+        find("kafka", Optional.of(EngineKind.EMBEDDED), Map.of("kafka", image));
+
+        assertThat(pulls).containsExactly(pulled);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            200 | {"errorDetail":{"message":"toomanyrequests: slow down"},"error":"x"} | toomanyrequests: slow down
+            200 | {"error":"no image found for architecture arm64"}                    | no image found for architecture
+            404 | {"message":"manifest unknown"}                                       | manifest unknown
+            200 | {"status":"Pulling"}                                                 | did not produce an image
+            200 | {"status":"Pulling"} <html>                                          | cannot be pulled
+            """)
+    void aFailedPullIsReportedWithItsReasonAndAdvice(int status, String body, String reason) {
+        failures.put(KAFKA, new Reply(status, body));
+
+        assertThatThrownBy(() -> find("kafka", Optional.empty(), Map.of()))
+                .isInstanceOf(ClusterException.class)
+                .hasMessageContainingAll(KAFKA + " is not present and cannot be pulled", reason, "--runtime process");
+    }
+
+    @Test
+    void theEmbeddedEngineReplacesAToxiproxyThatCannotBePulledUnlessItWasRequested() {
+        failures.put(Images.TOXIPROXY, new Reply(500, "{\"message\":\"denied\"}"));
+
+        assertThat(find("kafka", Optional.empty(), Map.of()).toxiproxy()).isEmpty();
+        assertThat(lines).last().asString().contains("the links use the embedded engine", "denied");
+        assertThatThrownBy(() -> find("kafka", Optional.of(EngineKind.TOXIPROXY), Map.of()))
+                .hasMessageContaining("denied");
+    }
+
+    @Test
+    void theEmbeddedEngineNeedsOnlyKafkasImage() {
+        Images images = find("kafka", Optional.of(EngineKind.EMBEDDED), Map.of("toxiproxy", "mirror/toxiproxy:2"));
+
+        assertThat(images.describe()).isEqualTo("nodes " + KAFKA + ", links embedded engine in " + KAFKA);
+        assertThat(pulls).containsExactly(KAFKA);
+    }
+
+    @Test
+    void locallyBuiltImagesNeedNoRegistry() {
+        present.add("sunder/kafka:4.4.0");
+
+        assertThat(find("kafka", Optional.empty(), Map.of()).engine()).isEqualTo("sunder/kafka:4.4.0");
+        assertThat(pulls).isEmpty();
+    }
+
+    @Test
+    void eachBuildOfKafkaHasItsOwnImageAndGetsToxiproxy(@TempDir Path home) throws IOException {
+        Path jar = Files.createDirectory(home.resolve("libs")).resolve("kafka_2.13-4.4.0.jar");
+        Files.writeString(jar, "first build");
+        String target = "kafka-home:" + home;
+        String first = JvmTarget.parse(target).image().local();
+        present.add(first);
+        assertThat(find(target, Optional.empty(), Map.of("kafka", "mirror/kafka:4.4.0"))
+                        .describe())
+                .isEqualTo("nodes " + first + ", links " + Images.TOXIPROXY);
+        assertThat(lines).anyMatch(line -> line.contains("mirror/kafka:4.4.0 is not used"));
+        Files.writeString(jar, "second build");
+        assertThat(JvmTarget.parse(target).image().local()).isNotEqualTo(first);
+    }
+
+    @Test
+    void withoutPullingOnlyPresentImagesAreUsed() {
+        ImageFinder finder = ImageFinder.withoutPulling(fake.daemon(0));
+        ImageRequest request = ImageRequest.of(Target.parse("kafka"), ImageSettings.none());
+
+        assertThatThrownBy(() -> finder.find(request, lines::add)).hasMessage("the image " + KAFKA + " is not present");
+        present.add(KAFKA);
+        assertThat(finder.find(request, lines::add).toxiproxy()).isEmpty();
+        present.add(Images.TOXIPROXY);
+        assertThat(finder.find(request, lines::add).toxiproxy()).contains(Images.TOXIPROXY);
+        assertThat(pulls).isEmpty();
+    }
+}

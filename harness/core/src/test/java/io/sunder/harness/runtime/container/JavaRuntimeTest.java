@@ -1,0 +1,49 @@
+package io.sunder.harness.runtime.container;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.util.ZstdVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class JavaRuntimeTest {
+    @Test
+    void readsWhatTheLoaderFoundAndTheLoaderItself() {
+        List<String> lines = List.of(
+                "\tlinux-vdso.so.1 (0x00007ffd)",
+                "\tlibz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x00007f1c)",
+                "\tlibmissing.so => not found",
+                "\t/lib64/ld-linux-x86-64.so.2 (0x00007f1d)",
+                "\tstatically linked");
+        assertEquals(
+                Set.of(Path.of("/lib/x86_64-linux-gnu/libz.so.1"), Path.of("/lib64/ld-linux-x86-64.so.2")),
+                JavaRuntime.parseLdd(lines));
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+    void hasTheLibrariesThatZstdNeeds(@TempDir Path directory) throws IOException {
+        Path zstd = directory.resolve("libzstd-jni.so");
+        try (InputStream in =
+                Zstd.class.getResourceAsStream("/linux/amd64/libzstd-jni-" + ZstdVersion.VERSION + ".so")) {
+            Files.copy(in, zstd);
+        }
+        Set<Path> inImage = JavaRuntime.librariesOf(List.of(Path.of("/bin/sh")));
+        inImage.addAll(JavaRuntime.dynamicallyLoaded(inImage));
+
+        Set<Path> needed = JavaRuntime.librariesOf(List.of(zstd));
+        assertNotEquals(Set.of(), needed);
+        needed.removeAll(inImage);
+        assertEquals(Set.of(), needed);
+    }
+}

@@ -1,0 +1,9 @@
+package io.sunder.harness.proxy.frame;
+
+import java.io.IOException;
+
+/** The reading end of an engine's {@link FrameCapture}, in this process or through the engine's API. */
+public interface CaptureSource {
+    /** Removes and returns the oldest events. */
+    CaptureBatch drain() throws IOException;
+}

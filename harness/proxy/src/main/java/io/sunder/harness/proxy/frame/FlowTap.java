@@ -1,0 +1,219 @@
+package io.sunder.harness.proxy.frame;
+
+import io.netty.buffer.ByteBuf;
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Watches both ends of a flow, and reports each selected frame and what became of it. It changes nothing.
+ *
+ * <p>Stages may delay frames and replace them one for one, and a stream ends at the first byte that a stage discards.
+ * The n-th frame that reaches the sink is therefore the n-th frame from the source. A frame is reported just before
+ * its last byte is written to the sink, or, if the stages keep it, once they have handled its last chunk.
+ */
+public final class FlowTap {
+    private final ConnectionTap connection;
+    private final boolean requests;
+    private final FrameSplitter incoming = new FrameSplitter(new Incoming());
+    private final FrameSplitter outgoing = new FrameSplitter(new Outgoing());
+    /** The selected frames that the current chunk has completed. */
+    private final ArrayDeque<Arrived> unreported = new ArrayDeque<>();
+
+    private final ArrayDeque<Held> held = new ArrayDeque<>();
+
+    /** The selected frames that are passing through a real Toxiproxy without toxics. */
+    private final ArrayDeque<Arrived> inTransit = new ArrayDeque<>();
+
+    private boolean expectsTransit;
+    private long received;
+    private long receivedBeforeChunk;
+    private long forwarded;
+    private long firstDiscarded = Long.MAX_VALUE;
+
+    /** A complete frame. {@code index} counts all frames of the flow, from 0. */
+    private static final class Arrived {
+        private final long index;
+        private int size;
+        private ByteBuffer bytes;
+        private boolean replaced;
+
+        Arrived(long index, int size, ByteBuffer bytes) {
+            this.index = index;
+            this.size = size;
+            this.bytes = bytes;
+        }
+    }
+
+    private record Held(long index, long frame) {}
+
+    public FlowTap(ConnectionTap connection, boolean requests) {
+        this.connection = connection;
+        this.requests = requests;
+    }
+
+    /** Called before the stages get a chunk from the source. */
+    public void receiving(ByteBuf chunk) {
+        receivedBeforeChunk = received;
+        if (connection.isActive() && !incoming.split(chunk)) {
+            connection.stop();
+        }
+    }
+
+    /** Returns whether {@link #preview} can keep a frame waiting. */
+    public boolean isPreviewed() {
+        return connection.isPreviewed();
+    }
+
+    /** See {@link FrameCapture.Preview#isExact}. */
+    public boolean isExact() {
+        return connection.isExact();
+    }
+
+    /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
+    public List<CompletableFuture<Handling>> preview() {
+        return unreported.stream()
+                .filter(frame -> frame.bytes.remaining() + Integer.BYTES == frame.size)
+                .flatMap(frame -> connection.preview(requests, frame.bytes.slice()).stream())
+                .toList();
+    }
+
+    /** Called after the stages have handled the chunk. {@code passedOn} is whether no fault on messages keeps a frame. */
+    public void received(boolean passedOn) {
+        receivedBeforeChunk = received;
+        if (!connection.isActive()) {
+            unreported.clear();
+        }
+        for (Arrived frame = unreported.poll(); frame != null; frame = unreported.poll()) {
+            if (expectsTransit && passedOn && frame.index < firstDiscarded) {
+                inTransit.add(frame);
+            } else {
+                endTransit();
+                reportKept(frame);
+            }
+        }
+    }
+
+    /** Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for that. */
+    public void expectTransit(boolean expected) {
+        expectsTransit = expected;
+        if (!expected) {
+            endTransit();
+        }
+    }
+
+    /** Reports the frames in transit as held, so that no later report precedes them. */
+    private void endTransit() {
+        while (!inTransit.isEmpty() && connection.isActive()) {
+            reportKept(inTransit.remove());
+        }
+    }
+
+    private void reportKept(Arrived frame) {
+        report(frame, frame.index >= firstDiscarded ? Handling.DROPPED : Handling.HELD);
+    }
+
+    /** Called before a chunk is written to the sink. */
+    public void forwarding(ByteBuf chunk) {
+        if (connection.isActive() && !outgoing.split(chunk)) {
+            connection.stop();
+        }
+    }
+
+    /** Called when a stage discards bytes, and with them the current chunk and all later ones. */
+    public void discardingAll() {
+        discardingFrom(receivedBeforeChunk);
+    }
+
+    /** Called when a stage discards the frame with this index and all later ones. */
+    public void discardingFrom(long index) {
+        firstDiscarded = Math.min(firstDiscarded, index);
+    }
+
+    /** Called when the request with this index is replaced by a placeholder. */
+    public void intercepting(long index) {
+        unreported.stream().filter(frame -> frame.index == index).forEach(frame -> frame.replaced = true);
+    }
+
+    /** Called when the response with this index is replaced by a size-prefixed frame. */
+    public void injecting(long index, ByteBuffer replacement) {
+        for (Arrived frame : unreported) {
+            if (frame.index == index) {
+                frame.replaced = true;
+                frame.size = replacement.remaining();
+                frame.bytes = replacement.slice(replacement.position() + Integer.BYTES, frame.size - Integer.BYTES);
+            }
+        }
+    }
+
+    /** Called when the sink can take no more bytes. */
+    public void sinkClosed() {
+        discardingFrom(forwarded);
+        expectTransit(false);
+        for (Held frame = held.poll(); frame != null && connection.isActive(); frame = held.poll()) {
+            connection.release(frame.frame(), Handling.DROPPED);
+        }
+    }
+
+    private void report(Arrived frame, Handling handling) {
+        Handling replaced = requests ? Handling.INTERCEPTED : Handling.INJECTED;
+        long number = connection.frame(requests, frame.replaced ? replaced : handling, frame.size, frame.bytes);
+        if (handling == Handling.HELD && !frame.replaced) {
+            held.add(new Held(frame.index, number));
+        }
+    }
+
+    private final class Incoming implements FrameSplitter.Listener {
+        private int reservedBytes;
+
+        @Override
+        public boolean selects(ByteBuffer head) {
+            return requests
+                    ? head.remaining() == Long.BYTES
+                            && connection.selectsRequest(head.getShort(0), head.getInt(Integer.BYTES))
+                    : connection.selectsResponse(head.getInt(0));
+        }
+
+        @Override
+        public boolean reserve(int bytes) {
+            reservedBytes = connection.reserve(bytes) ? bytes : 0;
+            return reservedBytes > 0;
+        }
+
+        @Override
+        public void complete(int size, ByteBuffer copy) {
+            if (copy.hasRemaining()) {
+                connection.free(reservedBytes);
+                reservedBytes = 0;
+                unreported.add(new Arrived(received, size, copy));
+            }
+            received++;
+        }
+    }
+
+    private final class Outgoing implements FrameSplitter.Listener {
+        @Override
+        public boolean selects(ByteBuffer head) {
+            return false;
+        }
+
+        @Override
+        public boolean reserve(int bytes) {
+            return false;
+        }
+
+        @Override
+        public void complete(int size, ByteBuffer copy) {
+            if (!held.isEmpty() && held.element().index() == forwarded) {
+                connection.release(held.remove().frame(), Handling.FORWARDED);
+            } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) {
+                report(inTransit.remove(), Handling.FORWARDED);
+            } else if (!unreported.isEmpty() && unreported.element().index == forwarded) {
+                report(unreported.remove(), Handling.FORWARDED);
+            }
+            forwarded++;
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.sunder.harness.proxy.frame;
+
+import io.sunder.histories.trace.TraceMessage.Handling;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * The bounded queue in which an engine leaves copies of frames for the protocol trace. The event loops only copy bytes;
+ * whoever drains the queue decodes and writes them. If the queue is full, capturing stops for good, and traffic is never
+ * delayed. Thread-safe.
+ */
+public final class FrameCapture {
+    /**
+     * Bounds the queue together with the copies of frames that are still arriving. With one batch of at most 18 MiB that
+     * is being sent, the capture takes at most 50 MiB of the 128 MiB heap of an engine in a container.
+     */
+    private static final long CAPACITY_BYTES = 32L << 20;
+
+    private static final long BATCH_BYTES = 2L << 20;
+    private static final int EVENT_OVERHEAD_BYTES = 160;
+
+    /**
+     * What to capture.
+     *
+     * @param proxies the names of the proxies whose new connections are captured
+     * @param apis the keys of the APIs whose requests and responses are captured
+     */
+    public record Selection(Set<String> proxies, Set<Short> apis) {
+        public static final Selection NOTHING = new Selection(Set.of(), Set.of());
+    }
+
+    /**
+     * The functions that an engine calls for each event. A reader in another process cannot supply any.
+     *
+     * @param marker returns any number to store with the event
+     * @param listener runs on the event loop after the event was queued, and must not throw
+     */
+    public record Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener, Preview preview) {
+        public static final Context REMOTE = new Context(System::nanoTime, () -> 0, () -> {});
+
+        /** Creates a context without a preview. */
+        public Context(LongSupplier nanoTime, LongSupplier marker, Runnable listener) {
+            this(nanoTime, marker, listener, new Preview() {});
+        }
+    }
+
+    /** Sees captured frames before any toxic does, on the event loop. Its methods must not throw. */
+    public interface Preview {
+        /** Returns whether frames should be shown now. */
+        default boolean isActive() {
+            return false;
+        }
+
+        /** Returns whether a frame that waits at a proxy must not be delivered before its futures complete. */
+        default boolean isExact(String proxy) {
+            return false;
+        }
+
+        /**
+         * Returns the futures for which a frame, given without its size prefix, must wait at its link. If one completes
+         * with {@code DROPPED}, the connection is closed instead of delivering the frame.
+         */
+        default List<CompletableFuture<Handling>> arrived(
+                String proxy, long connection, boolean request, ByteBuffer frame) {
+            return List.of();
+        }
+    }
+
+    private final ArrayDeque<CapturedEvent> queue = new ArrayDeque<>();
+    private volatile Selection selection = Selection.NOTHING;
+    private volatile Context context = Context.REMOTE;
+    private long queuedBytes;
+    private long reservedBytes;
+    private long connections;
+    private long batches;
+    private boolean overflowed;
+
+    /** Starts capturing the connections that are opened from now on. */
+    public void start(Selection newSelection, Context newContext) {
+        context = newContext;
+        selection = newSelection;
+    }
+
+    Preview preview() {
+        return context.preview();
+    }
+
+    boolean selectsProxy(String proxy) {
+        return selection.proxies().contains(proxy);
+    }
+
+    boolean selectsApi(short apiKey) {
+        return selection.apis().contains(apiKey);
+    }
+
+    synchronized long nextConnection() {
+        return connections++;
+    }
+
+    /** Reserves memory for the copy of a frame that is arriving. Returns false if capturing has stopped instead. */
+    synchronized boolean reserve(int bytes) {
+        if (!admits(bytes)) {
+            return false;
+        }
+        reservedBytes += bytes;
+        return true;
+    }
+
+    synchronized void free(long bytes) {
+        reservedBytes -= bytes;
+    }
+
+    private synchronized boolean admits(long bytes) {
+        overflowed |= queuedBytes + reservedBytes + bytes > CAPACITY_BYTES;
+        if (overflowed) {
+            selection = Selection.NOTHING;
+        }
+        return !overflowed;
+    }
+
+    void add(
+            CapturedEvent.Kind kind,
+            String proxy,
+            long connection,
+            long frame,
+            Handling handling,
+            int size,
+            ByteBuffer bytes) {
+        synchronized (this) {
+            if (!admits(cost(bytes))) {
+                return;
+            }
+            long marker = context.marker().getAsLong();
+            long timeNanos = context.nanoTime().getAsLong();
+            queue.add(new CapturedEvent(kind, timeNanos, marker, proxy, connection, frame, handling, size, bytes));
+            queuedBytes += cost(bytes);
+        }
+        context.listener().run();
+    }
+
+    /** Removes and returns the oldest events. */
+    public synchronized CaptureBatch drain() {
+        List<CapturedEvent> events = new ArrayList<>();
+        long remainingBytes = Math.max(0, queuedBytes - BATCH_BYTES);
+        while (queuedBytes > remainingBytes) {
+            CapturedEvent oldest = queue.remove();
+            queuedBytes -= cost(oldest.bytes());
+            events.add(oldest);
+        }
+        long nowNanos = context.nanoTime().getAsLong();
+        long untilNanos = queue.isEmpty() ? nowNanos : queue.element().timeNanos();
+        return new CaptureBatch(batches++, nowNanos, untilNanos, overflowed && queue.isEmpty(), events);
+    }
+
+    private static long cost(ByteBuffer bytes) {
+        return EVENT_OVERHEAD_BYTES + (long) bytes.capacity();
+    }
+}

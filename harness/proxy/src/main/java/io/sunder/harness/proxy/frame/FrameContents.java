@@ -1,0 +1,126 @@
+package io.sunder.harness.proxy.frame;
+
+import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
+import io.sunder.histories.history.PartitionName;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.ResponseHeader;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts partitions and transactional ids from complete frames, using the kafka-clients protocol classes. */
+public final class FrameContents {
+    /**
+     * A partition in a frame. Newer API versions identify the topic by id, and older ones by name.
+     *
+     * @param topic empty if only the id is known
+     * @param topicId {@link Uuid#ZERO_UUID} if only the name is known
+     */
+    public record Partition(String topic, Uuid topicId, int partition) {
+        /** Returns whether both refer to the same partition, by topic id or by name. */
+        public boolean matches(Partition other) {
+            if (partition != other.partition) {
+                return false;
+            }
+            boolean sameId = !topicId.equals(Uuid.ZERO_UUID) && topicId.equals(other.topicId);
+            return sameId || (!topic.isEmpty() && topic.equals(other.topic));
+        }
+
+        /** Parses a name such as {@code orders-0}; throws {@link IllegalArgumentException} if it is malformed. */
+        public static Partition parse(String name, String id) {
+            Uuid topicId = id.isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(id);
+            PartitionName parsed = new PartitionName(name);
+            if (parsed.topic().isEmpty() || parsed.number().isEmpty()) {
+                throw new IllegalArgumentException("'" + name + "' is not a partition such as orders-0");
+            }
+            return new Partition(parsed.topic(), topicId, parsed.number().getAsInt());
+        }
+    }
+
+    private FrameContents() {}
+
+    /**
+     * Returns the partitions in a Fetch or Produce frame; empty for other APIs.
+     *
+     * @param request the header of this request, or of the request that this response belongs to
+     * @param frame the frame without its size prefix
+     * @throws RuntimeException if kafka-clients cannot parse the frame
+     */
+    public static List<Partition> partitions(RequestHead request, boolean isRequest, ByteBuffer frame) {
+        ApiKeys api = ApiKeys.forId(request.apiKey());
+        short version = request.version();
+        if (isRequest) {
+            RequestHeader.parse(frame);
+        } else {
+            ResponseHeader.parse(frame, api.responseHeaderVersion(version));
+        }
+        ByteBufferAccessor body = new FrameReader(frame);
+        List<Partition> found = new ArrayList<>();
+        if (api == ApiKeys.FETCH && isRequest) {
+            for (var topic : new FetchRequestData(body, version).topics()) {
+                topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partition()));
+            }
+        } else if (api == ApiKeys.FETCH) {
+            for (var topic : new FetchResponseData(body, version).responses()) {
+                topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partitionIndex()));
+            }
+        } else if (api == ApiKeys.PRODUCE && isRequest) {
+            for (var topic : new ProduceRequestData(body, version).topicData()) {
+                topic.partitionData().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
+            }
+        } else if (api == ApiKeys.PRODUCE) {
+            for (var topic : new ProduceResponseData(body, version).responses()) {
+                topic.partitionResponses().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns the transactional ids in a request. A broker's AddPartitionsToTxn may contain several.
+     *
+     * @param frame the request without its size prefix
+     */
+    public static List<String> transactionalIds(ByteBuffer frame) {
+        RequestHeader header = RequestHeader.parse(frame);
+        short version = header.apiVersion();
+        ByteBufferAccessor body = new FrameReader(frame);
+        return switch (header.apiKey()) {
+            case PRODUCE -> ifAny(new ProduceRequestData(body, version).transactionalId());
+            case INIT_PRODUCER_ID -> ifAny(new InitProducerIdRequestData(body, version).transactionalId());
+            case ADD_OFFSETS_TO_TXN -> ifAny(new AddOffsetsToTxnRequestData(body, version).transactionalId());
+            case TXN_OFFSET_COMMIT -> ifAny(new TxnOffsetCommitRequestData(body, version).transactionalId());
+            case END_TXN -> ifAny(new EndTxnRequestData(body, version).transactionalId());
+            case ADD_PARTITIONS_TO_TXN -> {
+                AddPartitionsToTxnRequestData data = new AddPartitionsToTxnRequestData(body, version);
+                yield data.transactions().isEmpty()
+                        ? ifAny(data.v3AndBelowTransactionalId())
+                        : data.transactions().stream()
+                                .map(one -> one.transactionalId())
+                                .toList();
+            }
+            default -> List.of();
+        };
+    }
+
+    private static List<String> ifAny(@Nullable String id) {
+        return id == null ? List.of() : List.of(id);
+    }
+
+    private static void add(List<Partition> names, String topic, Uuid id, int partition) {
+        names.add(new Partition(topic, id, partition));
+    }
+}

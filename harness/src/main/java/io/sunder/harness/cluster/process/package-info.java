@@ -1,3 +1,0 @@
-/** Runs nodes and other programs as local processes. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.cluster.process;

@@ -1,3 +1,0 @@
-/** The directory of a run, and the files in it. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.directory;

@@ -1,5 +1,0 @@
-/** Follows the committed metadata log of a cluster, to learn every change of leader, ISR and ELR from its source. */
-@NullMarked
-package io.sunder.harness.metadata;
-
-import org.jspecify.annotations.NullMarked;

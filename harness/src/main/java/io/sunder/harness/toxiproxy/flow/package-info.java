@@ -1,3 +1,0 @@
-/** Moves the bytes of a proxied connection through its stages. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.toxiproxy.flow;

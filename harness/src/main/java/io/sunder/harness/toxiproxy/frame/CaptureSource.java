@@ -1,9 +1,0 @@
-package io.sunder.harness.toxiproxy.frame;
-
-import java.io.IOException;
-
-/** The reading end of an engine's {@link FrameCapture}, in this process or through the engine's API. */
-public interface CaptureSource {
-    /** Removes and returns the oldest events. */
-    CaptureBatch drain() throws IOException;
-}

@@ -1,3 +1,0 @@
-/** Splits, decodes and captures the Kafka frames of a connection. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.toxiproxy.frame;
