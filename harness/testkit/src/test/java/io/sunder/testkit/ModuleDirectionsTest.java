@@ -6,6 +6,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -21,61 +22,58 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ModuleDirectionsTest {
-    private static final JavaClasses OURS = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.sunder");
+    private static final JavaClasses OURS = MainClasses.ALL;
 
     private static final JavaClasses HARNESS = OURS.that(resideInAPackage("io.sunder.harness.."));
 
-    /** Each package, with those that it may use besides the packages of the first row, which use no other. */
-    private static final String LAYERS = """
-            console files metadata node toxiproxy yaml:
-            link sut:
-            cluster: link sut
-            trace: link
-            docker evidence simulation: link sut cluster
-            application: link sut cluster docker
-            directory: cluster evidence simulation
-            trust: sut directory
-            fault: link sut cluster application trust
-            nemesis: link sut trace fault
-            scenario: sut cluster fault nemesis
-            run: link sut cluster trace docker evidence simulation application directory trust fault nemesis scenario
-            signature: evidence
-            baseline: signature
-            report: evidence simulation signature baseline
-            runner: sut cluster trace docker evidence simulation directory trust scenario run signature report
-            up: sut cluster directory fault nemesis scenario run
-            trial: sut cluster simulation directory trust scenario run signature baseline runner
-            shrink: sut directory trust nemesis scenario run report trial
-            crash: trace simulation application directory trust fault nemesis scenario run report runner trial
-            summary: directory signature baseline report trial
-            campaign: sut docker directory nemesis scenario run baseline trial summary
-            hunt: link sut cluster docker directory trust fault nemesis scenario run signature baseline report runner trial shrink summary campaign
-            cli: link sut cluster docker evidence simulation directory trust fault nemesis scenario run signature baseline report runner up trial shrink crash summary campaign hunt
+    /** Each package, with those that it may use. Maven enforces the directions between modules. */
+    private static final String CORE = """
+            io:
+            broker: io
+            link: io broker
+            cluster: io broker link
+            runtime: io broker link cluster
+            application: io broker link cluster runtime
+            fault: io broker link cluster application
+            scenario: io broker cluster fault
+            run: io broker link cluster runtime application fault scenario
+            diagnosis: io cluster
+            report: io cluster runtime diagnosis
             """;
 
-    /** Also fails if a package is missing from the layers, or is empty. */
+    private static final String SEARCH = """
+            trial:
+            shrink: trial
+            crash: trial
+            summary: trial
+            campaign: trial summary
+            hunt: trial shrink summary campaign
+            """;
+
     @Test
-    void packagesDependOnlyOnLowerLayers() {
-        List<String> rows = LAYERS.lines().toList();
-        String base = rows.get(0).replace(":", "");
-        var layers = layeredArchitecture()
-                .consideringOnlyDependenciesInAnyPackage("io.sunder.harness..")
-                .ensureAllClassesAreContainedInArchitectureIgnoring("io.sunder.harness");
-        for (String row : rows) {
-            String[] sides = row.split(":", -1);
-            for (String name : sides[0].split(" ", -1)) {
-                var rule = layers.layer(name)
-                        .definedBy("io.sunder.harness." + name + "..")
-                        .whereLayer(name);
-                layers = sides[0].equals(base)
-                        ? rule.mayNotAccessAnyLayer()
-                        : rule.mayOnlyAccessLayers((base + sides[1]).split(" ", -1));
-            }
+    void thePackagesOfTheCoreDependOnlyOnLowerLayers() {
+        checkLayers("core", "io.sunder.harness", CORE);
+    }
+
+    @Test
+    void thePackagesOfTheSearchDependOnlyOnLowerLayers() {
+        checkLayers("cli", "io.sunder.harness.search", SEARCH);
+        noClasses().that().resideInAPackage("io.sunder.harness.search..").should().dependOnClassesThat()
+                .resideInAnyPackage("io.sunder.harness.cli..", "picocli..").check(HARNESS);
+    }
+
+    /** Also fails if a package is missing from the table, or is empty. No layer may use the parent package. */
+    private static void checkLayers(String module, String parent, String table) {
+        var layers = layeredArchitecture().consideringOnlyDependenciesInLayers().ensureAllClassesAreContainedInArchitecture()
+                .layer("parent").definedBy(parent);
+        for (String row : table.lines().toList()) {
+            String[] sides = row.split(": ?", -1);
+            var rule = layers.layer(sides[0]).definedBy(parent + "." + sides[0] + "..").whereLayer(sides[0]);
+            layers = sides[1].isEmpty() ? rule.mayNotAccessAnyLayer() : rule.mayOnlyAccessLayers(sides[1].split(" ", -1));
         }
-        layers.check(HARNESS);
+        layers.check(HARNESS.that(resideInAPackage(parent + "..")).that(MainClasses.inModule("harness/" + module)));
     }
 
     /** The steps of a run are in {@code run.phase}, and only the registry knows the parts. */
@@ -105,40 +103,11 @@ class ModuleDirectionsTest {
                         .toList());
     }
 
-    @Test
-    void modulesDependOnEachOtherInOneDirection() {
-        layeredArchitecture()
-                .consideringOnlyDependenciesInAnyPackage("io.sunder..")
-                .ensureAllClassesAreContainedInArchitecture()
-                .layer("histories")
-                .definedBy("io.sunder.histories..")
-                .layer("workloads")
-                .definedBy("io.sunder.workloads..")
-                .layer("simulator")
-                .definedBy("io.sunder.simulator..")
-                .layer("harness")
-                .definedBy("io.sunder.harness..")
-                .whereLayer("histories")
-                .mayNotAccessAnyLayer()
-                .whereLayer("simulator")
-                .mayNotAccessAnyLayer()
-                .whereLayer("workloads")
-                .mayOnlyAccessLayers("histories")
-                .check(OURS);
-    }
-
     /** Top-level type names are unique, so that a name identifies one file. */
     @Test
     void topLevelTypeNamesAreUniqueAcrossModules() throws IOException {
         Map<String, List<Path>> types = new TreeMap<>();
-        for (String module : List.of(
-                "histories",
-                "workloads",
-                "target-broker",
-                "harness",
-                "harness/junit",
-                "harness/simulator",
-                "harness/testkit")) {
+        for (String module : MainClasses.MODULES) {
             try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 files.filter(file -> file.toString().endsWith(".java"))
                         .filter(file -> !file.endsWith("package-info.java"))

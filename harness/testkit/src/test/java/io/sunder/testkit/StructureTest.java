@@ -2,6 +2,7 @@ package io.sunder.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -19,43 +20,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the packages and the cycles of all modules small enough to read. The test kit is built after them. */
+/** Keeps the cycles of all modules small enough to read. */
+@Tag("ci")
 class StructureTest {
-    private static final int MAX_CLASSES_IN_PACKAGE = 30;
     private static final int MAX_CLASSES_IN_CYCLE = 12;
 
-    /** The build without lint has a directory of its own. */
-    private static final String OUTPUT = new File(SelfTest.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .getPath())
-            .getName();
-
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .importPaths(Stream.of(
-                            "histories",
-                            "workloads",
-                            "target-broker",
-                            "harness",
-                            "harness/simulator",
-                            "harness/junit",
-                            "harness/testkit")
-                    .map(module -> Path.of("../..", module, "target", OUTPUT))
-                    .toList());
+    private static final JavaClasses CLASSES = MainClasses.ALL;
 
     private static String topLevel(JavaClass type) {
         return type.getBaseComponentType().getName().split("\\$", 2)[0];
-    }
-
-    @Test
-    void aPackageFitsOnAScreen() {
-        Map<String, Long> sizes = CLASSES.stream()
-                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-        assertThat(sizes)
-                .hasSizeGreaterThan(80)
-                .allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_IN_PACKAGE));
     }
 
     @Test

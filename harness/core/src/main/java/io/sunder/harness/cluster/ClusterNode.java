@@ -399,10 +399,4 @@ public abstract class ClusterNode {
             throw ClusterException.interrupted("waiting for " + node + " to exit; it was killed", e);
         }
     }
-
-    /** A modification of the data directory of a stopped node, which returns a description of the result. */
-    @FunctionalInterface
-    public interface DataChange<T> {
-        T apply(Path data) throws IOException;
-    }
 }

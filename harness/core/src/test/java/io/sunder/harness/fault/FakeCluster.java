@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;

@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.container;
 
+import io.sunder.harness.cluster.DataChange;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.SyncDockerCmd;
 import io.sunder.harness.broker.Node;

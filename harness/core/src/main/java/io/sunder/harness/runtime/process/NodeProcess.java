@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.process;
 
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;

@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.simulation;
 
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeLayout;

@@ -1,0 +1,26 @@
+package io.sunder.testkit;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.sunder.harness.io.files.ModuleClassPath;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The main classes of all modules, which are imported once for the tests of their structure. */
+final class MainClasses {
+    static final List<String> MODULES = List.of("histories", "workloads", "target-broker", "harness/node", "harness/proxy", "harness/simulator", "harness/core", "harness/cli", "harness/junit", "harness/testkit");
+
+    /** The build with lint has a directory of its own. */
+    private static final Path OUTPUT = Path.of("").toAbsolutePath().relativize(ModuleClassPath.location("sunder-testkit"));
+
+    static final JavaClasses ALL = new ClassFileImporter()
+            .importPaths(MODULES.stream().map(module -> Path.of("../..", module).resolve(OUTPUT)).toList());
+
+    private MainClasses() {}
+
+    static DescribedPredicate<JavaClass> inModule(String module) {
+        return DescribedPredicate.describe("are in " + module, type -> type.getSource().orElseThrow().getUri().getPath().contains("/" + module + "/target/"));
+    }
+}
