@@ -2,6 +2,9 @@ package io.sunder.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import io.sunder.harness.ScenarioRunner;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.File;
@@ -16,7 +19,10 @@ import org.junit.jupiter.api.Test;
 
 /** Examines the jar that users get. Maven puts it on this test's class path. */
 @Tag("ci")
+@ResourceLock("Kafka clients of this JVM")
 class PackagedClassesIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
     private static List<String> classNames() throws IOException, URISyntaxException {
         try (ZipFile jar = new ZipFile(new File(SunderTest.class
                 .getProtectionDomain()
@@ -34,33 +40,33 @@ class PackagedClassesIT {
     }
 
     @Test
-    void theJarHasNoCommandLineHuntSimulatorOrBroker() throws IOException, URISyntaxException {
+    void theJarHasTheCoreButNoCommandLineOrCodeOfNodes() throws IOException, URISyntaxException {
         assertThat(classNames())
-                .contains(SunderTest.class.getName())
-                .noneMatch(name -> name.matches(
-                        "io\\.sunder\\.(broker|harness\\.(cli|up|hunt|campaign|shrink|summary|trial))\\..*"))
-                .filteredOn(name -> name.startsWith("io.sunder.simulator."))
-                .allMatch(name -> name.matches(".*\\.(DiskFault|FileDamage|Preemption|ProcessLog)(\\$.*)?"));
+                .contains(SunderTest.class.getName(), ScenarioRunner.class.getName())
+                .allMatch(name -> name.startsWith("io.sunder."))
+                .noneMatch(name -> name.matches("io\\.sunder\\.(broker|harness\\.(cli|search|node))\\..*"));
     }
 
-    /** A simulation runs with the jars in {@code sunder.home}, so the classes that drive one are never linked here. */
+    /** A release without {@code StorageTool.execute} formats its storage through a class that refers to Kafka's own. */
     @Test
-    void noOtherClassNeedsWhatIsLeftOut() throws IOException, URISyntaxException {
-        Set<String> present = Set.copyOf(classNames());
-        JavaClasses classes = new ClassFileImporter()
-                .importPackages("io.sunder.harness", "io.sunder.histories", "io.sunder.workloads");
-        assertThat(classes.stream()
-                        .filter(type -> present.contains(type.getName())
-                                && !type.getPackageName().equals("io.sunder.harness.runtime.simulation"))
-                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                        .map(dependency -> dependency
-                                .getTargetClass()
-                                .getBaseComponentType()
-                                .getName())
-                        .filter(name -> name.startsWith("io.sunder.") && !name.startsWith("io.sunder.shaded."))
-                        .distinct()
-                        .toList())
-                .isNotEmpty()
-                .isSubsetOf(present);
+    @SunderTest(target = "kafka:3.6.2", settings = """
+            brokers: 1
+            topics: [{name: orders, partitions: 1, replication-factor: 1, config: {min.insync.replicas: 1}}]
+            workload: {name: log, rate: 100}
+            """)
+    void startsAnOlderKafka(Run run) throws InterruptedException {
+        run.awaitAcknowledged(150, LIMIT);
+    }
+
+    /** The plug-in implements an interface of the broker's own Kafka. */
+    @Test
+    @SunderTest(target = "kafka", settings = """
+            brokers: 1
+            properties: {remote.log.storage.system.enable: true}
+            topics: [{name: orders, partitions: 1, replication-factor: 1, config: {min.insync.replicas: 1, remote.storage.enable: true}}]
+            workload: {name: log, rate: 100}
+            """)
+    void startsTieredStorage(Run run) throws InterruptedException {
+        run.awaitAcknowledged(150, LIMIT);
     }
 }

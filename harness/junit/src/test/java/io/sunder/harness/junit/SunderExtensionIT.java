@@ -27,7 +27,7 @@ class SunderExtensionIT {
     }
 
     @Test
-    @Tag("verify")
+    @Tag("ci")
     void aCutLinkAffectsOnlyItsFollower(Cluster cluster, Links links, Run run) throws InterruptedException {
         run.awaitAcknowledged(200, LIMIT);
         try (ActiveFault cut = links.cut("2>1")) {
