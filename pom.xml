@@ -441,6 +441,7 @@
             <configuration>
               <projectType>application</projectType>
               <includeProvidedScope>false</includeProvidedScope>
+              <excludeArtifactId>sunder-testkit</excludeArtifactId>
               <outputFormat>json</outputFormat>
               <skipAttach>true</skipAttach>
             </configuration>

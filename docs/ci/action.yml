@@ -63,7 +63,7 @@ runs:
     # The checkout is newer than the cached build of the same commit.
     - if: steps.build.outputs.cache-hit == 'true'
       shell: bash
-      run: touch "$GITHUB_ACTION_PATH/../../harness/cli/target/sunder/built"
+      run: touch -c "$GITHUB_ACTION_PATH"/../../{harness/cli/target/sunder,target-broker/target/broker}/built
     - id: sunder
       name: Run Sunder
       shell: bash

@@ -55,7 +55,7 @@ public final class Main implements Runnable {
     private static final String FOOTER = """
 
             'sunder help COMMAND' shows the options and subcommands of a command.
-            'sunder selftest' and 'sunder bench' test and measure Sunder itself.
+            In a checkout, 'sunder selftest' and 'sunder bench' test and measure Sunder.
 
             First steps:
               sunder run             run the quickstart on a real Kafka cluster

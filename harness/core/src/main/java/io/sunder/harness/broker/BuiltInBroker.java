@@ -66,6 +66,7 @@ public record BuiltInBroker() implements JvmTarget {
      * @throws ClusterException if the broker has not been built
      */
     public static List<Path> jars() {
+        BrokerBuild.update();
         String home = System.getProperty("sunder.home", "");
         List<Path> roots = home.isEmpty() ? List.of(Path.of(""), Path.of("..")) : List.of(Path.of(home));
         for (Path root : roots) {
@@ -78,7 +79,7 @@ public record BuiltInBroker() implements JvmTarget {
         }
         throw new ClusterException("the built-in broker is not built: there is no directory " + LIBRARY + " under "
                 + roots.get(0).toAbsolutePath()
-                + "; start Sunder with its launcher script, which builds it, or build it in a checkout (mvn package -DskipTests)"
+                + "; start Sunder with its launcher script, which builds it, or build it in a checkout (./sunder broker --build)"
                 + " and pass that checkout, or an unpacked release, as -Dsunder.home=DIR");
     }
 
