@@ -501,6 +501,7 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <sunder.home>${maven.multiModuleProjectDirectory}</sunder.home>
             </systemPropertyVariables>

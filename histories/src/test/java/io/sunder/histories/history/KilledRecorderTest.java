@@ -3,6 +3,7 @@ package io.sunder.histories.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.HistoryRecorderTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recorder flushes in the background, so a process that is killed with SIGKILL leaves a readable history. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("ci")
 class KilledRecorderTest {
     private static final int SENDS = 400;
 

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged state file results in an error that names it: never a crash, a hang or a pass. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
 class DamagedStateTest {
     private static final String CAMPAIGN = "campaign vacuous --target target-broker --seeds 1 --budget 0s --folder ~w";
     private static final String HUNT = "hunt --target target-broker --budget 0s --folder ~w";

@@ -91,11 +91,12 @@ public final class SunderProcess implements AutoCloseable {
 
     /**
      * Returns the class path options. With a packaged harness they include a class data archive, which saves 3 s per
-     * run.
+     * run. The first tier has too few runs to repay it.
      */
     private static List<String> classes() {
         String all = System.getProperty("java.class.path");
-        if (!Main.class
+        boolean firstTier = System.getProperty("groups") == null;
+        if (firstTier || !Main.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()

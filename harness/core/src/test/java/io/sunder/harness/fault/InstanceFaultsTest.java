@@ -3,6 +3,7 @@ package io.sunder.harness.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.application.Deployments;
 import io.sunder.harness.application.Instance;
 import io.sunder.harness.link.LinkEndpoint;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class InstanceFaultsTest {
     private static final String AT_COMMIT = "when: {event: {is: request, api: OffsetCommit, sender: instance(any)}}";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.link.EngineUnderTest.Kind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the same assertions against the embedded engine and the real Toxiproxy, except where they differ by design. */
 @ParameterizedClass
 @EnumSource(Kind.class)
+@Tag("ci")
 class ConformanceTest {
     private final Kind kind;
 

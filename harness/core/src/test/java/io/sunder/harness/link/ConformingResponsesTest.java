@@ -3,6 +3,7 @@ package io.sunder.harness.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.link.EngineUnderTest.Kind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replays {@code conformance.txt} against the embedded engine and the real Toxiproxy, and compares the responses. */
+@Tag("ci")
 class ConformingResponsesTest {
     @ParameterizedTest
     @EnumSource(Kind.class)

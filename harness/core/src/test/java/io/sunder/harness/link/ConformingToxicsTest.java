@@ -90,6 +90,7 @@ class ConformingToxicsTest {
         assertEquals("204", connection.engine.call("DELETE", "/proxies/a/toxics/t", ""));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void latencyDelaysOnlyItsDirection(String when, String stream) throws IOException {
@@ -103,6 +104,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void bandwidthLimitsTheRate(String when, String stream) throws IOException {
@@ -117,6 +119,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void slicerPausesBetweenSlicesAndLosesNothing(String when, String stream) throws IOException {
@@ -130,6 +133,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void limitDataClosesTheConnectionAtItsLimit(String when, String stream) throws IOException {
@@ -154,6 +158,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"live, upstream", "live, downstream", "new, upstream", "new, downstream"})
     void slowCloseDelaysTheClose(String when, String stream) throws IOException {
@@ -167,6 +172,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
     void resetPeerResetsNewConnections(String stream) throws IOException {
@@ -180,6 +186,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             latency    | "latency":100000000
@@ -208,6 +215,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             upstream   | latency   | "latency":100000000
@@ -231,6 +239,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
     void heldBytesArriveAfterAServerReset(String stream) throws IOException {
@@ -244,6 +253,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
     void anUpdateActsOnLiveConnections(String stream) throws IOException {
@@ -258,6 +268,7 @@ class ConformingToxicsTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"upstream", "downstream"})
     void removingLimitDataLiftsTheLimit(String stream) throws IOException {

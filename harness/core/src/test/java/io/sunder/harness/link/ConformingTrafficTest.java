@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.link.EngineUnderTest.Kind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that both engines behave the same when proxies are changed, replaced or disabled under traffic. */
 @ParameterizedClass
 @EnumSource(Kind.class)
+@Tag("ci")
 class ConformingTrafficTest {
     private static final int BYTES = 16 << 20;
 

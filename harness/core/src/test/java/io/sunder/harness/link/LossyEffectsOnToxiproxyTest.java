@@ -1,6 +1,7 @@
 package io.sunder.harness.link;
 
 /** The peers see the same, and the witnesses say the same, if the real Toxiproxy injects the effects. */
+@Tag("ci")
 class LossyEffectsOnToxiproxyTest extends LossyEffectsTest {
     @Override
     LinkMesh mesh() {

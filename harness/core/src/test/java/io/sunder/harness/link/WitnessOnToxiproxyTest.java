@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.toxic.Latency;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The engine sees both sides of the real Toxiproxy, which gives the witnesses. */
+@Tag("ci")
 class WitnessOnToxiproxyTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration QUIET_PERIOD = Duration.ofMillis(700);

@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("ci")
 class RunReportTest {
     @TempDir
     private Path folder;

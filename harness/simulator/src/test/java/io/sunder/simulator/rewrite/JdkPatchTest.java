@@ -3,6 +3,7 @@ package io.sunder.simulator.rewrite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.hooks.Internal;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class JdkPatchTest {
     /** A line of {@code -Xlog:class+init} about a class that has a static initializer. */
     private static final Pattern INITIALIZER = Pattern.compile("Initializing '([^']+)' ");

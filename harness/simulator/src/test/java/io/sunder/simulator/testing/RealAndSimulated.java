@@ -1,5 +1,6 @@
 package io.sunder.simulator.testing;
 
+import org.junit.jupiter.api.Tag;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -15,4 +16,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.METHOD)
 @Test
 @ExtendWith(SimulatorExtension.class)
+@Tag("ci")
 public @interface RealAndSimulated {}

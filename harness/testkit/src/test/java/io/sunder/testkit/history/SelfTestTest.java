@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The confusion matrix is diagonal for the real checkers, but not for deliberately broken ones. */
+@Tag("ci")
 class SelfTestTest {
     private static final int COUNT = Integer.getInteger("sunder.selftest.count", 190);
     private static final int FEW = 2 * Mutators.all().size();

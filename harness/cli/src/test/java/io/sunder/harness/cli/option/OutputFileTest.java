@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.histories.history.HistoryException;
 import java.io.File;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Output goes to the named destination without replacing links or devices, and write failures are reported. */
+@Tag("ci")
 class OutputFileTest {
     private static final File FULL = new File("/dev/full");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.cli.setup.CompletionCommand.Shell;
 import java.io.File;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the completion scripts in real shells. */
+@Tag("ci")
 class CompletionTest {
     /** The text before the bar is typed, and Tab must add the text after it. */
     private static final List<String> LINES = List.of(

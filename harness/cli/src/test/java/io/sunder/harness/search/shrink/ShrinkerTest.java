@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.scenario.Scenario;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class ShrinkerTest {
     private static final String LOST = "lost-write";
     private static final Duration PLENTY = Duration.ofDays(30);

@@ -3,6 +3,7 @@ package io.sunder.harness.diagnosis.bug;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.RunResult;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.diagnosis.baseline.Baseline;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each known cause of duplicates has its smallest log, and near misses that must stay new. */
+@Tag("ci")
 class RejectedBatchesTest {
     private static final String THREE_RESENT = "1:0:0 2:0:1 3:0:2 1:1:0 2:1:1 3:1:2";
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.admin.ThrottleReplicationFault;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("ci")
 class RandomScheduleTest {
     private static final int SEEDS = 200;
     private static final Duration LIMIT = Duration.ofSeconds(60);

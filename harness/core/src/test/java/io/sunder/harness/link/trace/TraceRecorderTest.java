@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
@@ -317,6 +318,7 @@ class TraceRecorderTest extends TracedLinks {
         assertThat(finish()).containsExactly(PRODUCE.replace("client", "instance-1") + " DROPPED");
     }
 
+    @Tag("ci")
     @Test
     void aMessageIsDeliveredOnlyOnceItHasLeftToxiproxy() throws IOException {
         start(LinkMesh.throughToxiproxy(realToxiproxy(), 1));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.TargetFile;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests starting nodes from a target file, with shell commands as programs. */
+@Tag("ci")
 class TargetFileClusterTest {
     @TempDir
     private Path folder;
