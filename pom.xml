@@ -46,7 +46,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <errorprone.checks>-Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone.checks>
+    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone>
     <palantir.version>2.103.0</palantir.version>
     <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
     <groups>none() | verify</groups>
@@ -145,6 +145,11 @@
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.9</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
         <artifactId>asm-tree</artifactId>
         <version>9.9</version>
       </dependency>
@@ -157,6 +162,17 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-metadata</artifactId>
+        <version>${kafka.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -379,7 +395,6 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.checks}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -387,8 +402,32 @@
                   <artifactId>error_prone_core</artifactId>
                   <version>${errorprone.version}</version>
                 </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.4</version>
+                </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <!-- JUnit injects fields, and tests dereference what they expect to exist. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -XepOpt:NullAway:AnnotatedPackages=io.sunder</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -554,6 +593,39 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
+            <!-- The test scope would remove a library that another module needs at run time. -->
+            <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+            <ignoredDependencies>
+              <!-- Every module inherits these. -->
+              <dependency>org.junit*</dependency>
+              <dependency>org.opentest4j</dependency>
+              <dependency>com.tngtech.archunit</dependency>
+              <dependency>org.awaitility</dependency>
+              <dependency>org.assertj</dependency>
+            </ignoredDependencies>
+            <!-- These jars are parts of a declared library, which chooses their versions. -->
+            <ignoredUsedUndeclaredDependencies>
+              <dependency>*.jackson.core</dependency>
+              <dependency>io.netty</dependency>
+              <dependency>io.prometheus</dependency>
+              <dependency>org.ow2.asm</dependency>
+              <dependency>org.apache.maven*</dependency>
+              <dependency>org.seleniumhq.selenium</dependency>
+              <dependency>org.jline:jline-terminal</dependency>
+              <dependency>ch.qos.logback:logback-core</dependency>
+              <dependency>com.github.docker-java:docker-java-transport*</dependency>
+              <dependency>org.apache.kafka:kafka-server-common</dependency>
+              <dependency>org.apache.kafka:kafka-storage</dependency>
+            </ignoredUsedUndeclaredDependencies>
+            <!-- These provide a resource, or only order the build. -->
+            <ignoredUnusedDeclaredDependencies>
+              <dependency>io.sunder:sunder-node</dependency>
+              <dependency>io.sunder:sunder-target-broker</dependency>
+              <dependency>com.deque.html.axe-core</dependency>
+            </ignoredUnusedDeclaredDependencies>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -43,7 +43,14 @@
           <!-- sunder-core embeds the jar, and so needs it even in a build that ends before the package phase. -->
           <execution>
             <id>default-jar</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>early-jar</id>
             <phase>compile</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

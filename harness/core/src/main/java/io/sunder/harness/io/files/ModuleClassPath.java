@@ -1,5 +1,6 @@
 package io.sunder.harness.io.files;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -22,7 +23,6 @@ import java.util.regex.Pattern;
  */
 public final class ModuleClassPath {
     private static final ClassLoader LOADER = ModuleClassPath.class.getClassLoader();
-    private static final Pattern MODULE_JAR = Pattern.compile("(sunder-[a-z-]+)-\\d.*");
 
     private ModuleClassPath() {}
 
@@ -35,14 +35,13 @@ public final class ModuleClassPath {
      */
     public static List<Path> of(String artifactId) {
         return ClusterException.wrapIo("the jars of " + artifactId + " cannot be listed", () -> {
-            Map<String, Path> libraries = librariesByFileName();
+            Map<String, Path> libraries = librariesByArtifactId();
             Set<Path> classPath = new LinkedHashSet<>(List.of(location(artifactId)));
-            for (String fileName : dependencies(artifactId)) {
-                Matcher module = MODULE_JAR.matcher(fileName);
-                if (module.matches()) {
-                    classPath.add(location(module.group(1)));
-                } else if (libraries.containsKey(fileName)) {
-                    classPath.add(libraries.get(fileName));
+            for (String dependency : dependencies(artifactId)) {
+                if (dependency.startsWith("sunder-")) {
+                    classPath.add(location(dependency));
+                } else if (libraries.containsKey(dependency)) {
+                    classPath.add(libraries.get(dependency));
                 }
             }
             return List.copyOf(classPath);
@@ -63,23 +62,28 @@ public final class ModuleClassPath {
         return list;
     }
 
-    /** The list has the form {@code lib/a.jar:lib/b.jar}. */
+    /** The list has the form {@code lib/a-1.0.jar:lib/b-2.0.jar}. */
     private static List<String> dependencies(String artifactId) throws IOException {
         try (InputStream in = dependencyList(artifactId).openStream()) {
             String list = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return List.of(list.replace("lib/", "").split(":", -1));
+            return Stream.of(list.split(":", -1)).map(jar -> artifactId(Path.of(jar))).toList();
         }
     }
 
-    private static Map<String, Path> librariesByFileName() throws IOException {
+    private static Map<String, Path> librariesByArtifactId() throws IOException {
         Map<String, Path> libraries = new HashMap<>();
         for (URL manifest : Collections.list(LOADER.getResources(JarFile.MANIFEST_NAME))) {
             if (manifest.toString().startsWith("jar:file:")) {
                 Path jar = root(manifest);
-                libraries.putIfAbsent(String.valueOf(jar.getFileName()), jar);
+                libraries.putIfAbsent(artifactId(jar), jar);
             }
         }
         return libraries;
+    }
+
+    /** The version is ignored, because Maven may select another one for the module that uses this one. */
+    private static String artifactId(Path jar) {
+        return String.valueOf(jar.getFileName()).replaceFirst("-\\d.*", "");
     }
 
     /** Returns the jar or directory that contains a resource under {@code META-INF}. */
