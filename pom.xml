@@ -619,10 +619,11 @@
               <dependency>org.apache.kafka:kafka-server-common</dependency>
               <dependency>org.apache.kafka:kafka-storage</dependency>
             </ignoredUsedUndeclaredDependencies>
-            <!-- These provide a resource, or only order the build. -->
+            <!-- These provide a resource or a service, or only order the build. -->
             <ignoredUnusedDeclaredDependencies>
               <dependency>io.sunder:sunder-node</dependency>
               <dependency>io.sunder:sunder-target-broker</dependency>
+              <dependency>eu.maveniverse.maven.mima.runtime</dependency>
               <dependency>com.deque.html.axe-core</dependency>
             </ignoredUnusedDeclaredDependencies>
           </configuration>
