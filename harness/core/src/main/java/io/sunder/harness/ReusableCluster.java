@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -199,7 +200,8 @@ public final class ReusableCluster implements AutoCloseable {
             try {
                 topics = prepared.get().topics.get();
             } catch (ExecutionException e) {
-                throw new RunException(String.valueOf(e.getCause().getMessage()), e.getCause());
+                Throwable cause = Objects.requireNonNull(e.getCause());
+                throw new RunException(String.valueOf(cause.getMessage()), cause);
             }
         }
         for (String topic : previousTopics.map(RunTopics::created).orElse(List.of())) {

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -217,7 +218,7 @@ final class CsvImport extends ImportFormat {
             for (CsvRow row : reads) {
                 CsvRow previous = positions.put(List.of(row.process(), row.partition()), row);
                 if (previous != null && !previous.invokeEvent().equals(row.invokeEvent())) {
-                    Long nextOffset = offsets.get(row.partition()).higher(Long.parseLong(previous.offset()));
+                    Long nextOffset = Objects.requireNonNull(offsets.get(row.partition())).higher(Long.parseLong(previous.offset()));
                     long fromEvent = Long.parseLong(previous.invokeEvent());
                     long toEvent = Long.parseLong(row.completeEvent());
                     boolean moved = !Long.valueOf(row.offset()).equals(nextOffset);

@@ -81,7 +81,7 @@ final class OpenLog implements Closeable {
         return lines.error(
                 e instanceof NumberFormatException
                         ? "has a number that is too long (" + e.getMessage() + ")"
-                        : e.getMessage());
+                        : String.valueOf(e.getMessage()));
     }
 
     /** Returns the number of non-blank lines without an entry. */

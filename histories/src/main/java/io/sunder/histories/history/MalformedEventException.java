@@ -7,4 +7,10 @@ public final class MalformedEventException extends RuntimeException {
     public MalformedEventException(String reason) {
         super(reason);
     }
+
+    /** Returns the message, which is never null. */
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
 }

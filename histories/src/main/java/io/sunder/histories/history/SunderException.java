@@ -17,4 +17,10 @@ public abstract class SunderException extends RuntimeException {
     protected SunderException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /** Returns the message, which is never null. */
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
 }

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,7 +86,7 @@ public record ProtocolEvent(Kind kind, String api, String partition, String erro
     public String describe() {
         String roles = Stream.of(Role.values())
                 .filter(nodes::containsKey)
-                .map(role -> role.name().toLowerCase(Locale.ROOT) + " " + InstanceNames.nameOfId(nodes.get(role)))
+                .map(role -> role.name().toLowerCase(Locale.ROOT) + " " + InstanceNames.nameOfId(Objects.requireNonNull(nodes.get(role))))
                 .collect(Collectors.joining(", ", " (", ")"));
         boolean plainMessage = kind == Kind.REQUEST || kind == Kind.RESPONSE;
         return (plainMessage ? api + " " : "")

@@ -3,6 +3,7 @@ package io.sunder.broker.log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.KafkaException;
@@ -33,12 +34,12 @@ final class DirectoryFailure {
     }
 
     Optional<String> reason() {
-        return failed.get();
+        return Objects.requireNonNull(failed.get());
     }
 
     /** Runs an operation. An I/O error, including one wrapped by Kafka's record classes, fails the directory. */
     <T> T guard(String action, FileOperation<T> operation) {
-        failed.get().ifPresent(reason -> {
+        reason().ifPresent(reason -> {
             throw new KafkaStorageException("log directory " + directory + " has failed: " + reason);
         });
         try {
@@ -46,7 +47,7 @@ final class DirectoryFailure {
         } catch (IOException e) {
             throw fail(action, e);
         } catch (UncheckedIOException e) {
-            throw fail(action, e.getCause());
+            throw fail(action, Objects.requireNonNull(e.getCause()));
         } catch (KafkaException e) {
             if (!(e instanceof ApiException) && e.getCause() instanceof IOException cause) {
                 throw fail(action, cause);

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
@@ -179,7 +180,7 @@ public record LogConfig(
         }
 
         private Cleanup cleanup() {
-            List<String> policy = List.of(values.get("cleanup.policy").trim().split("\\s*,\\s*", -1));
+            List<String> policy = List.of(Objects.requireNonNull(values.get("cleanup.policy")).trim().split("\\s*,\\s*", -1));
             if (!List.of("delete", "compact", "").containsAll(policy)) {
                 throw new ConfigException("cleanup.policy", policy, "expected delete, compact or both");
             }
@@ -220,7 +221,7 @@ public record LogConfig(
         }
 
         private long number(String key, long minimum) {
-            long value = parseLong(key, values.get(key));
+            long value = parseLong(key, Objects.requireNonNull(values.get(key)));
             if (value < minimum) {
                 throw new ConfigException(key, value, "expected at least " + minimum);
             }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
@@ -104,7 +105,7 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
         }
         OptionalLong offsets = LogFiles.offsetOf(file, LogFiles.OFFSET_INDEX);
         OptionalLong base = offsets.isPresent() ? offsets : LogFiles.offsetOf(file, LogFiles.TIME_INDEX);
-        return base.isPresent() && !Files.exists(LogFiles.file(file.getParent(), base.getAsLong(), LogFiles.LOG));
+        return base.isPresent() && !Files.exists(LogFiles.file(Objects.requireNonNull(file.getParent()), base.getAsLong(), LogFiles.LOG));
     }
 
     private List<Segment> openSegments(LeaderEpochs epochs) throws IOException {

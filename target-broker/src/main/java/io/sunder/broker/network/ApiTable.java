@@ -2,6 +2,7 @@ package io.sunder.broker.network;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -63,7 +64,7 @@ public final class ApiTable {
         Errors error = request.hasUnsupportedRequestVersion() ? Errors.UNSUPPORTED_VERSION : Errors.INVALID_REQUEST;
         data.setErrorCode(error.code())
                 .apiKeys()
-                .add(version(ApiKeys.API_VERSIONS, handlers.get(ApiKeys.API_VERSIONS)));
+                .add(version(ApiKeys.API_VERSIONS, Objects.requireNonNull(handlers.get(ApiKeys.API_VERSIONS))));
         return new ApiVersionsResponse(data);
     }
 

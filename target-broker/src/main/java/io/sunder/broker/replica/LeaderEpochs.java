@@ -2,6 +2,7 @@ package io.sunder.broker.replica;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -99,7 +100,7 @@ public final class LeaderEpochs {
             return;
         }
         int epoch = covering.getAsInt();
-        boolean unchanged = starts.firstKey() == epoch && starts.get(epoch) == startOffset;
+        boolean unchanged = starts.firstKey() == epoch && Objects.requireNonNull(starts.get(epoch)) == startOffset;
         if (!unchanged) {
             starts.headMap(epoch).clear();
             starts.put(epoch, startOffset);

@@ -6,6 +6,7 @@ import io.sunder.broker.replica.ReplicaLog.LogSlice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -127,7 +128,7 @@ final class LeaderState {
         Map<Boolean, List<DelayedOperation>> parts = pending.stream().collect(Collectors.partitioningBy(condition));
         pending.clear();
         pending.addAll(parts.get(false));
-        parts.get(true).forEach(operation -> operation.done().accept(result));
+        Objects.requireNonNull(parts.get(true)).forEach(operation -> operation.done().accept(result));
     }
 
     /** Records a fetch from a follower whose log matches this one up to the fetch offset. */

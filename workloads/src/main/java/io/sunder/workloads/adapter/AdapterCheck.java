@@ -178,7 +178,7 @@ public final class AdapterCheck implements AutoCloseable {
             step.action().run();
             return problems.stream().findFirst();
         } catch (ExecutionException e) {
-            return Optional.of(ClientErrors.text(e.getCause()));
+            return Optional.of(ClientErrors.text(Objects.requireNonNull(e.getCause())));
         } catch (IOException | KafkaException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -324,7 +324,7 @@ public final class AdapterCheck implements AutoCloseable {
         try {
             kafka.assignFromBeginning(List.of(partition));
             return pollAtLeast(
-                    kafka, kafka.endOffsets(List.of(partition), TIMEOUT).get(partition));
+                    kafka, Objects.requireNonNull(kafka.endOffsets(List.of(partition), TIMEOUT).get(partition)));
         } finally {
             kafka.close(POLL_TIMEOUT);
         }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -63,7 +64,7 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
 
     @Override
     public List<TopicPartition> partitions(String topic) {
-        return await(admin.describeTopics(List.of(topic)).topicNameValues().get(topic)).partitions().stream()
+        return await(Objects.requireNonNull(admin.describeTopics(List.of(topic)).topicNameValues().get(topic))).partitions().stream()
                 .map(partition -> new TopicPartition(topic, partition.partition()))
                 .toList();
     }
@@ -150,7 +151,8 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (ExecutionException e) {
-            throw new KafkaException(e.getCause().getMessage(), e.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            throw new KafkaException(cause.getMessage(), cause);
         }
     }
 

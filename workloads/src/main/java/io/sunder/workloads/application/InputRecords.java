@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
@@ -149,9 +150,13 @@ public final class InputRecords {
         return records;
     }
 
+    private List<TextRecord> fileRecords(int topicIndex) {
+        return Objects.requireNonNull(files.get(topicIndex));
+    }
+
     /** A record without an id of its own is identified by its number. */
     private void indexOwnIds(int topicIndex, Path file, IdLocation location) {
-        for (int i = 0; i < files.get(topicIndex).size(); i++) {
+        for (int i = 0; i < fileRecords(topicIndex).size(); i++) {
             long number = (long) i * inputs.size() + topicIndex + 1;
             String id = location.find(get(number).orElseThrow().content()).orElse(Long.toString(number));
             if (numberByOwnId.put(id, number) != null) {
@@ -191,8 +196,8 @@ public final class InputRecords {
                     Optional.of(given.key()).filter(key -> !key.isEmpty()),
                     Optional.of(given.value()),
                     given.headers());
-        } else if (sequence <= files.get(index).size()) {
-            template = files.get(index).get((int) sequence - 1);
+        } else if (sequence <= fileRecords(index).size()) {
+            template = fileRecords(index).get((int) sequence - 1);
         } else {
             return Optional.empty();
         }

@@ -10,6 +10,7 @@ import io.sunder.histories.history.write.RecordedTransaction;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,17 +58,21 @@ public final class Recording {
             }
         }
 
-        void count(EventType type, int times) {
-            events.get(type).add(times);
+        private LongAdder counter(EventType type) {
+        return Objects.requireNonNull(events.get(type));
+    }
+
+    void count(EventType type, int times) {
+            counter(type).add(times);
         }
 
         /** Returns the counts. They are not an atomic snapshot, but are never negative. */
         Totals totals() {
-            long ok = events.get(EventType.OK).sum();
-            long fail = events.get(EventType.FAIL).sum();
-            long info = events.get(EventType.INFO).sum();
+            long ok = counter(EventType.OK).sum();
+            long fail = counter(EventType.FAIL).sum();
+            long info = counter(EventType.INFO).sum();
             // Read last, so that it includes the invocation of every completion counted above.
-            long invoked = events.get(EventType.INVOKE).sum();
+            long invoked = counter(EventType.INVOKE).sum();
             return new Totals(ok, fail, info, Math.max(0, invoked - ok - fail - info));
         }
     }

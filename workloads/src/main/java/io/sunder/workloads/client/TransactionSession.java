@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -199,7 +200,8 @@ public final class TransactionSession {
             try {
                 result.get();
             } catch (ExecutionException e) {
-                throw new KafkaException("a send failed with " + ClientErrors.text(e.getCause()), e.getCause());
+                Throwable cause = Objects.requireNonNull(e.getCause());
+                throw new KafkaException("a send failed with " + ClientErrors.text(cause), cause);
             }
         }
     }

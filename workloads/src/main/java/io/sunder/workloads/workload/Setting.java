@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -91,7 +92,7 @@ public record Setting<T>(
                 key,
                 Optional.empty(),
                 description,
-                source -> Optional.of(byName.get(source.keyword(kind, List.copyOf(byName.keySet())))),
+                source -> Optional.of(Objects.requireNonNull(byName.get(source.keyword(kind, List.copyOf(byName.keySet()))))),
                 keyword -> keyword.map(named));
     }
 

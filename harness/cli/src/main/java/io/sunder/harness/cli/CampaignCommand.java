@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -123,7 +124,7 @@ final class CampaignCommand implements Callable<Integer> {
         if (seed.isPresent()) {
             throw new UsageException("--seed is for a single run; use --seeds in a campaign, such as --seeds 1..50");
         }
-        CommandSpec run = command.parent().subcommands().get("run").getCommandSpec();
+        CommandSpec run = Objects.requireNonNull(command.parent().subcommands().get("run")).getCommandSpec();
         Campaign campaign = new Campaign(sources, seeds, directory)
                 .jobs(jobs.count(runtime.kind()))
                 .budget(budget)

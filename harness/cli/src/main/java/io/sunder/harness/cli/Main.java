@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -222,7 +223,7 @@ public final class Main implements Runnable {
             text.append(help.createHeading("%n%s:%n", group.title()));
             for (Class<?> type : group.commands()) {
                 String name = type.getAnnotation(Command.class).name();
-                CommandSpec subcommand = help.subcommands().get(name).commandSpec();
+                CommandSpec subcommand = Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
                 text.append(String.format(
                         "  %-9s %s%n", name, subcommand.usageMessage().description()[0]));
             }

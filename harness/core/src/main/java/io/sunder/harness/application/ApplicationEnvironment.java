@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -134,7 +135,7 @@ public final class ApplicationEnvironment {
     Map<String, String> ofService(Service service) {
         return variables(
                 NO_INSTANCE,
-                direct.services().get(service.name()).getPort(),
+                Objects.requireNonNull(direct.services().get(service.name())).getPort(),
                 0,
                 service.launch().environment());
     }

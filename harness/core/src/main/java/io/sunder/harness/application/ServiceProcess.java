@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** One running service of an application. Faults do not end it, and it does not outlive this JVM. Thread-safe. */
@@ -46,7 +47,7 @@ public final class ServiceProcess implements AutoCloseable {
     }
 
     private InetSocketAddress address() {
-        return environment.routes(ApplicationEnvironment.NO_INSTANCE).services().get(service.name());
+        return Objects.requireNonNull(environment.routes(ApplicationEnvironment.NO_INSTANCE).services().get(service.name()));
     }
 
     /** Returns the variables of the service and of its readiness check. */

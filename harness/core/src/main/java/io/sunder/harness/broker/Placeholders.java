@@ -59,7 +59,7 @@ record Placeholders(Map<String, String> values, Map<String, List<Map<String, Str
     private String value(String expression, YamlValue at) {
         Matcher list = LIST.matcher(expression);
         if (list.matches()) {
-            return lists.get(list.group(1)).stream()
+            return Objects.requireNonNull(lists.get(list.group(1))).stream()
                     .map(node -> fill(
                             IN_LIST.matcher(list.group(2))
                                     .replaceAll(name -> Matcher.quoteReplacement(lookUp(name.group(1), node, at))),

@@ -128,7 +128,7 @@ public final class TargetFile implements Target {
         return switch (node.role()) {
             case BROKER -> file;
             case CONTROLLER -> controller.orElseThrow();
-            case SERVICE -> services.get(node.name());
+            case SERVICE -> Objects.requireNonNull(services.get(node.name()));
         };
     }
 
@@ -184,7 +184,7 @@ public final class TargetFile implements Target {
         Map<String, String> values = new HashMap<>(values(layout));
         values.put("data", layout.data());
         values.put("dir", layout.data().substring(0, layout.data().lastIndexOf('/')));
-        values.put("here", Path.of(source).toAbsolutePath().getParent().toString());
+        values.put("here", Objects.requireNonNull(Path.of(source).toAbsolutePath().getParent()).toString());
         values.put("brokers", Integer.toString(layout.brokers()));
         values.put("cluster", KafkaConfiguration.id(cluster));
         values.put("properties", KafkaConfiguration.text(properties));

@@ -5,6 +5,7 @@ import io.sunder.harness.io.yaml.YamlValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -94,8 +95,12 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess, boolean 
         return nodes().stream().map(this::host).distinct().toList();
     }
 
+    public List<Port> portsOf(Node node) {
+        return Objects.requireNonNull(ports.get(node));
+    }
+
     public boolean listens(Node node, Purpose purpose) {
-        return ports.get(node).stream().anyMatch(port -> port.purpose() == purpose);
+        return portsOf(node).stream().anyMatch(port -> port.purpose() == purpose);
     }
 
     /**
@@ -108,7 +113,7 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess, boolean 
                 && from.role().compareTo(to.role()) <= 0
                 && from.equals(host(from))
                 && (!from.equals(host(to)) || from.role() != to.role());
-        return connects ? ports.get(to).stream().filter(Port::isForNodes).toList() : List.of();
+        return connects ? portsOf(to).stream().filter(Port::isForNodes).toList() : List.of();
     }
 
     /** Returns whether brokers connect to nodes with one of these roles. */

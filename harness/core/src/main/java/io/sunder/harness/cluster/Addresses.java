@@ -153,7 +153,7 @@ public abstract class Addresses {
     }
 
     final List<NodeListener> listeners(Node node) {
-        return topology.ports().get(node).stream()
+        return topology.portsOf(node).stream()
                 .map(port -> new NodeListener(
                         port.purpose(),
                         port(node, port),

@@ -12,6 +12,7 @@ import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -86,7 +87,7 @@ public final class AttachedCluster extends BrokerCluster {
 
     @Override
     public InetSocketAddress directAddress(int brokerId) {
-        return brokers.get(nativeIds().get(brokerId - 1));
+        return Objects.requireNonNull(brokers.get(nativeIds().get(brokerId - 1)));
     }
 
     @Override

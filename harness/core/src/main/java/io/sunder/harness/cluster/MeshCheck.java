@@ -10,6 +10,7 @@ import io.sunder.harness.link.LinkMesh;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,16 +77,17 @@ public final class MeshCheck {
      * @throws ClusterException if a connection bypasses the mesh, or a broker has no connection
      */
     SortedMap<LinkId, Integer> await(Supplier<List<NodeConnections>> connections) {
-        AtomicReference<List<NodeConnections>> latest = new AtomicReference<>(List.of());
+        List<NodeConnections> latest = new ArrayList<>();
         BooleanSupplier connected = () -> {
-            latest.set(connections.get());
-            return unconnectedBrokers(latest.get(), check(latest.get())).isEmpty() || !alwaysConnected;
+            latest.clear();
+            latest.addAll(connections.get());
+            return unconnectedBrokers(latest, check(latest)).isEmpty() || !alwaysConnected;
         };
         // A broker that is reconnecting briefly has no connections.
         if (Deadline.after(RECONNECT_TIMEOUT).await(connected, POLL_INTERVAL, "verifying the link mesh")) {
-            return check(latest.get());
+            return check(latest);
         }
-        throw new ClusterException("no connection of " + unconnectedBrokers(latest.get(), check(latest.get()))
+        throw new ClusterException("no connection of " + unconnectedBrokers(latest, check(latest))
                 + " was found, not even to a controller, so the link mesh cannot be verified; is it already partitioned,"
                 + " or does the container image lack 'cat'?");
     }

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -151,7 +152,7 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host, String pref
         try {
             task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("Toxiproxy failed: " + e.getCause().getMessage(), e);
+            throw new IOException("Toxiproxy failed: " + Objects.requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
             throw new IOException("Toxiproxy did not respond within " + TIMEOUT_SECONDS + " s", e);
         } catch (InterruptedException e) {

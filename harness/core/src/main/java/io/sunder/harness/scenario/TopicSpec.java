@@ -258,7 +258,7 @@ public record TopicSpec(
             TopicGuarantees.of(replicationFactor, effective);
             return this;
         } catch (IllegalArgumentException e) {
-            throw at.error(e.getMessage());
+            throw at.error(String.valueOf(e.getMessage()));
         }
     }
 }

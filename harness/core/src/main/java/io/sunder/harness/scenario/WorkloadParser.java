@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Parses and writes the {@code workload} of a scenario. Each {@link Workload} defines its own settings. */
@@ -91,14 +92,14 @@ final class WorkloadParser {
         }
         if (!settings.get(Workload.PRODUCER_ACKS).isEmpty()
                 && settings.get(Workload.PRODUCER).containsKey("acks")) {
-            throw entries.get(Workload.PRODUCER_ACKS.key())
+            throw Objects.requireNonNull(entries.get(Workload.PRODUCER_ACKS.key()))
                     .error("conflicts with 'acks' in 'producer', which applies to all producers");
         }
         requireConsistentMembers(settings, entries);
         // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()
                 && !expected.equals("invalid")) {
-            throw entries.get("misbehave")
+            throw Objects.requireNonNull(entries.get("misbehave"))
                     .error("clients that misbehave on purpose make a run invalid; 'expect: invalid' was expected");
         }
         return settings;
@@ -107,18 +108,18 @@ final class WorkloadParser {
     private static void requireConsistentMembers(WorkloadSettings settings, Map<String, YamlValue> entries) {
         Map<String, String> consumer = settings.get(Workload.CONSUMER);
         if (!settings.get(GroupWorkload.PROTOCOLS).isEmpty() && consumer.containsKey("group.protocol")) {
-            throw entries.get(GroupWorkload.PROTOCOLS.key())
+            throw Objects.requireNonNull(entries.get(GroupWorkload.PROTOCOLS.key()))
                     .error("conflicts with 'group.protocol' in 'consumer', which applies to all members");
         }
         if (!ClientDefaults.autoCommits(consumer)) {
             return;
         }
         if (!(settings.kind() instanceof GroupWorkload)) {
-            throw entries.get(Workload.CONSUMER.key()).error("'enable.auto.commit' needs the workload group");
+            throw Objects.requireNonNull(entries.get(Workload.CONSUMER.key())).error("'enable.auto.commit' needs the workload group");
         }
         if (settings.get(GroupWorkload.COMMIT_METADATA) > 0
                 || settings.kind().mistake(settings).isPresent()) {
-            throw entries.get(Workload.CONSUMER.key())
+            throw Objects.requireNonNull(entries.get(Workload.CONSUMER.key()))
                     .error(
                             "'enable.auto.commit' conflicts with 'commit-metadata' and 'misbehave', which need explicit commits");
         }

@@ -6,6 +6,7 @@ import io.sunder.histories.verdict.VerdictText;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -201,7 +202,7 @@ final class SunderExtension
                 .orElseThrow(() -> new ParameterResolutionException("a run exists only during a test: "
                         + parameter.getParameter().getType().getSimpleName()
                         + " is available in test methods, @BeforeEach and @AfterEach"));
-        return PARAMETERS.get(parameter.getParameter().getType()).apply(run);
+        return Objects.requireNonNull(PARAMETERS.get(parameter.getParameter().getType())).apply(run);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The run of one test. It executes on its own thread until the test requests the history. */
@@ -214,7 +215,7 @@ final class TestRun implements RunListener, AutoCloseable {
         }
     }
 
-    private IllegalStateException failure(Throwable cause) {
+    private IllegalStateException failure(@Nullable Throwable cause) {
         String kept = directory
                 .map(runDirectory -> "\n" + FailureNote.of(runDirectory.path()))
                 .orElse("");

@@ -105,7 +105,7 @@ final class ToxiproxyApi {
         try {
             return dispatch(request.method() + " " + shape, path, request.body());
         } catch (ApiException e) {
-            return Response.error(e.status(), e.getMessage());
+            return Response.error(e.status(), String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // Respond with the error instead of leaving the client waiting.
             return Response.error(500, "internal error: " + e);

@@ -61,7 +61,7 @@ public final class BenchCommand implements Main.Subcommand {
         try {
             CheckBench.run(new CheckBench.Settings(scratch.directory, events, heap, rounds, keep), System.out);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage());
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
         return ExitCode.VALID;
     }

@@ -80,9 +80,8 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            defaultValue = "store/selftest",
             description = "The directory for runs and histories with a wrong result (default: ${DEFAULT-VALUE}).")
-    private Path directory;
+    private Path directory = Path.of("store/selftest");
 
     @Option(names = "--json", description = "Print one line of JSON at the end; with --histories, print nothing else.")
     private boolean json;

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A directory with one saved run for each {@link CorpusCase}. It is a cache, and can be deleted. */
@@ -41,8 +42,8 @@ public final class Corpus {
                 .filter(trial -> fresh || !isSaved(trial))
                 .collect(Collectors.partitioningBy(trial -> trial.settings().isSimulated()));
         TrialRunner runner = new TrialRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
-        runner.runAll(bySimulated.get(true), jobs, listener);
-        runner.runAll(bySimulated.get(false), 1, listener);
+        runner.runAll(Objects.requireNonNull(bySimulated.get(true)), jobs, listener);
+        runner.runAll(Objects.requireNonNull(bySimulated.get(false)), 1, listener);
     }
 
     private boolean isSaved(Trial trial) {

@@ -19,6 +19,7 @@ import io.sunder.testkit.history.SendsAndReads.Read;
 import io.sunder.testkit.history.SendsAndReads.Send;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -110,9 +111,8 @@ final class RecordMutators {
         SendsAndReads index = edits.index();
         int finalRequest = index.finalRequest();
         return edits.atAny(List.copyOf(index.partitionsRead()), partition -> {
-            long end = ((GeneratedEvent.EndOffsets) edits.event(finalRequest + 1))
-                    .offsets()
-                    .get(partition);
+            var ends = (GeneratedEvent.EndOffsets) edits.event(finalRequest + 1);
+            long end = Objects.requireNonNull(ends.offsets().get(partition));
             long value = index.freshValue();
             edits.insert(
                     position,

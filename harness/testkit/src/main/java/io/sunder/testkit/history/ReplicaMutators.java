@@ -9,6 +9,7 @@ import io.sunder.testkit.history.GeneratedEvent.ReplicaView.LeaderEpoch;
 import io.sunder.testkit.history.Mutator.Location;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -54,9 +55,8 @@ record ReplicaMutators(HistoryEditor edits, List<Integer> reads, String partitio
     }
 
     private ReplicaView view(int read) {
-        return ((GeneratedEvent.ReplicaRead) edits.event(reads.get(read)))
-                .logs()
-                .get(partition);
+        var event = (GeneratedEvent.ReplicaRead) edits.event(reads.get(read));
+        return Objects.requireNonNull(event.logs().get(partition));
     }
 
     /** Changes the log in all reads from the {@code first} one on. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,7 +111,7 @@ final class SendsAndReads {
                             send.value(),
                             event.process(),
                             event.kind(),
-                            invocation ? at : sends.get(name).invoked(),
+                            invocation ? at : Objects.requireNonNull(sends.get(name)).invoked(),
                             invocation ? NONE : at,
                             invocation ? EventType.INFO : event.type(),
                             send.offset()));
@@ -142,7 +143,7 @@ final class SendsAndReads {
 
     /** Returns the position of the invocation that belongs to a completion. */
     int invocationOf(int completion) {
-        return invocations.get(completion);
+        return Objects.requireNonNull(invocations.get(completion));
     }
 
     /** Returns the position of the final read's end offsets request. */

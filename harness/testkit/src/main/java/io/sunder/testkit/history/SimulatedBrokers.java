@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -72,7 +73,15 @@ final class SimulatedBrokers {
     }
 
     SimulatedPartition log(String partition) {
-        return logs.get(partition);
+        return Objects.requireNonNull(logs.get(partition));
+    }
+
+    private int leader(String partition) {
+        return Objects.requireNonNull(leaders.get(partition));
+    }
+
+    private int epoch(String partition) {
+        return Objects.requireNonNull(epochs.get(partition));
     }
 
     String anyPartition() {
@@ -88,13 +97,13 @@ final class SimulatedBrokers {
         logs.keySet()
                 .forEach(partition -> partitions.put(
                         new PartitionName(partition),
-                        Leadership.of(leaders.get(partition), epochs.get(partition), isr(leaders.get(partition)))));
+                        Leadership.of(leader(partition), epoch(partition), isr(leader(partition)))));
         journal.record(new PartitionReports(Source.CLUSTER, partitions));
         logs.forEach((partition, log) -> inSyncOffsets.put(partition, log.highWatermark()));
     }
 
     private void observe(String partition, int leader, List<Integer> isr) {
-        PartitionReport state = Leadership.of(leader, epochs.get(partition), isr);
+        PartitionReport state = Leadership.of(leader, epoch(partition), isr);
         journal.record(new PartitionReports(Source.CLUSTER, Map.of(new PartitionName(partition), state)));
     }
 
@@ -153,10 +162,10 @@ final class SimulatedBrokers {
 
     /** Elects an ISR member or, if unclean elections are allowed, a replica that may lack committed records. */
     private void elect(SimulatedPartition log) {
-        int old = leaders.get(log.name());
+        int old = leader(log.name());
         int next = 1 + old % BROKERS;
         boolean unclean = shape.contract().uncleanLeaderElection() && random.nextBoolean();
-        long kept = unclean ? Math.max(log.start(), inSyncOffsets.get(log.name())) : log.highWatermark();
+        long kept = unclean ? Math.max(log.start(), Objects.requireNonNull(inSyncOffsets.get(log.name()))) : log.highWatermark();
         List<Integer> before = unclean ? List.of(old) : isr(old);
         observe(log.name(), old, before);
         epochs.merge(log.name(), 1, Integer::sum);
@@ -165,7 +174,7 @@ final class SimulatedBrokers {
         if (!unclean || !transactionsFrom(log, newEnd)) {
             log.truncate(newEnd);
         }
-        log.startEpoch(epochs.get(log.name()));
+        log.startEpoch(epoch(log.name()));
         observe(log.name(), next, isr(next));
         inSyncOffsets.put(log.name(), log.highWatermark());
     }

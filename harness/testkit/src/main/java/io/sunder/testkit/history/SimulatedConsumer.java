@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -123,7 +124,7 @@ final class SimulatedConsumer extends SimulatedClient {
                 .forEach((partition, records) -> from.put(
                         // the log may have been truncated
                         partition,
-                        Math.min(positionsBefore.get(partition), records.get(0).offset())));
+                        Math.min(Objects.requireNonNull(positionsBefore.get(partition)), records.get(0).offset())));
         return new GeneratedEvent.Consumed(name, from, positions);
     }
 
@@ -193,7 +194,7 @@ final class SimulatedConsumer extends SimulatedClient {
 
     private boolean hasMore(String partition) {
         return !cluster.log(partition)
-                .visible(positions.get(partition), shape.contract().isolation())
+                .visible(Objects.requireNonNull(positions.get(partition)), shape.contract().isolation())
                 .isEmpty();
     }
 
@@ -247,7 +248,7 @@ final class SimulatedConsumer extends SimulatedClient {
             Map<SimulatedConsumer, Map<String, Long>> assigned = new LinkedHashMap<>();
             members.forEach(member -> assigned.put(member, new LinkedHashMap<>()));
             for (String partition : cluster.partitions()) {
-                assigned.get(members.get(random.nextInt(members.size()))).put(partition, start(cluster.log(partition)));
+                Objects.requireNonNull(assigned.get(members.get(random.nextInt(members.size())))).put(partition, start(cluster.log(partition)));
             }
             assigned.forEach((member, partitions) -> {
                 member.onAssigned(partitions);

@@ -154,13 +154,14 @@ public final class Durability {
     /** Returns whether the final log has, at a lower offset, a record that was sent after this one was acknowledged. */
     private boolean isOfDiscardedLog(int row) {
         if (survivorSends == null) {
-            survivorSends = new TreeMap<>();
+            NavigableMap<Long, Long> sends = new TreeMap<>();
             IntStream.range(0, partition.index().sendsOutOfOrder() ? records.size() : 0)
                     .filter(partition.evidence()::survived)
                     .forEach(survivor ->
-                            survivorSends.merge(records.offset(survivor), records.invoked(survivor), Math::max));
+                            sends.merge(records.offset(survivor), records.invoked(survivor), Math::max));
             long[] latest = {Records.NONE};
-            survivorSends.replaceAll((offset, event) -> latest[0] = Math.max(latest[0], event));
+            sends.replaceAll((offset, event) -> latest[0] = Math.max(latest[0], event));
+            survivorSends = sends;
         }
         Map.Entry<Long, Long> below = survivorSends.lowerEntry(records.offset(row));
         return records.ackedWithOffset(row) && below != null && below.getValue() > records.completed(row);

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -72,11 +73,11 @@ public final class OffsetConflicts {
         List<Integer> strictestFirst = rows.stream()
                 .sorted(Comparator.comparing(
                                 (Integer row) -> partition.evidence().survived(row))
-                        .thenComparing(row -> rulings.get(row).answer())
+                        .thenComparing(row -> Objects.requireNonNull(rulings.get(row)).answer())
                         .thenComparingLong(this::lastShownCommitted)
                         .reversed())
                 .toList();
-        Ruling ruling = rulings.get(strictestFirst.get(1))
+        Ruling ruling = Objects.requireNonNull(rulings.get(strictestFirst.get(1)))
                 .or(() ->
                         partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
         strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -157,7 +158,7 @@ final class Inputs {
             return;
         }
         if (repeat.fate == Fate.COMMITTED) {
-            committed.get(repeat.partition).remove(repeat.offset);
+            Objects.requireNonNull(committed.get(repeat.partition)).remove(repeat.offset);
         }
         if (original == null || repeat.fate.compareTo(original.fate) < 0) {
             add(new Input(

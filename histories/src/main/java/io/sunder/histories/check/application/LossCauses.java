@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -105,7 +106,7 @@ final class LossCauses {
         return finishedOffsets(loss.input.partition()).values().stream()
                 .flatMap(offsets -> Stream.ofNullable(offsets.higher(loss.input.offset())))
                 .flatMap(offset -> results
-                        .resultsOf(inputs.in(loss.input.partition()).get(offset))
+                        .resultsOf(Objects.requireNonNull(inputs.in(loss.input.partition()).get(offset)))
                         .stream()
                         .limit(1))
                 .flatMap(result -> result.value().position().flatMap(trace::writerOf).stream())

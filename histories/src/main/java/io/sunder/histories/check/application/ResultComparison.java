@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -140,8 +141,8 @@ final class ResultComparison {
                 .collect(Collectors.partitioningBy(result -> wanted.isEmpty()
                         ? result.value().isTombstone()
                         : content(wanted.get(0)).equals(content(result.value()))));
-        List<Recorded<ApplicationResult>> wrong = isRight.get(false);
-        if (!wrong.isEmpty() && !isRight.get(true).isEmpty()) {
+        List<Recorded<ApplicationResult>> wrong = Objects.requireNonNull(isRight.get(false));
+        if (!wrong.isEmpty() && wrong.size() < candidates.size()) {
             Optional<String> doubt = Optional.of(
                     "several partitions have a last result with this id, and they differ; give the results their id as the key");
             unexpected(id, input, wrong.subList(0, 1), wanted.stream().findFirst(), doubt);

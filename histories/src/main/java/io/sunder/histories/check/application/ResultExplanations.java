@@ -141,7 +141,7 @@ final class ResultExplanations {
     }
 
     private String describeSent(Input input, Optional<Recorded<InstanceChanged>> end) {
-        Recorded<InputSent> last = lastSteps.get(input.offset());
+        Recorded<InputSent> last = Objects.requireNonNull(lastSteps.get(input.offset()));
         String accepted = last.value().state() == SendState.ACKNOWLEDGED
                 ? "the application acknowledged " + input.describe() + " at " + Extent.seconds(last.timeNanos())
                 : "the application accepted " + input.describe() + ", as another result or a repeat shows";

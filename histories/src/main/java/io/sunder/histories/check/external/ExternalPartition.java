@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -173,16 +174,20 @@ final class ExternalPartition {
             return found.get().baseOffset() == batch.baseOffset();
         }
         return !stored.isIdempotent()
-                && !trace.writes().get(name).wasSent(stored)
+                && !writes().wasSent(stored)
                 && trace.epoch(name, found.get().leaderEpoch())
                         .filter(epoch -> epoch.leader() != batch.broker()
                                 || epoch.sequence() > batch.acknowledgement().sequence())
                         .isEmpty();
     }
 
+    private ProducedBatches.Writes writes() {
+        return Objects.requireNonNull(trace.writes().get(name));
+    }
+
     /** Returns another copy of a batch that a retry has written. Of two acknowledged copies, the later reports it. */
     private Optional<TracedBatch> duplicate(ProducedBatch batch) {
-        ProducedBatches.Writes writes = trace.writes().get(name);
+        ProducedBatches.Writes writes = writes();
         return copies.getOrDefault(batch.identity(), List.of()).stream()
                 .filter(copy -> copy.baseOffset() != batch.baseOffset())
                 .filter(copy -> writes.acknowledged(batch.identity(), copy.baseOffset())

@@ -10,6 +10,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.trace.TracedBatch;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -81,7 +82,7 @@ public final class ExternalRecords {
 
     /** Returns the row of a batch that was added. */
     public int row(ProducedBatch batch) {
-        return rows.get(batch);
+        return Objects.requireNonNull(rows.get(batch));
     }
 
     public PartitionIndex index() {

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -170,7 +171,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
                 .toList();
         long offset = result.baseOffset();
         for (TracedBatch batch : batches) {
-            Writes partition = writes.get(result.partition());
+            Writes partition = Objects.requireNonNull(writes.get(result.partition()));
             Identity identity = Identity.of(batch);
             ProducedBatch produced = new ProducedBatch(
                     result.partition(),
@@ -178,7 +179,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
                     body.acks() == 1 ? Acks.LEADER : Acks.ALL,
                     identity,
                     batch.kind() == TracedBatch.Kind.TRANSACTIONAL,
-                    partition.firstAttempts.get(identity),
+                    Objects.requireNonNull(partition.firstAttempts.get(identity)),
                     Moment.of(response),
                     response.fromNode(),
                     offset,

@@ -66,7 +66,7 @@ final class ProducerIdRotations {
                     rotations.remove(id);
                 }
             } else if (rotations.containsKey(id) && rejects(result, id)) {
-                onRejection(step, request, response);
+                onRejection(rotations.get(id), step, request, response);
             }
         }
     }
@@ -80,8 +80,7 @@ final class ProducerIdRotations {
                         .anyMatch(part -> part.error().equals(UNKNOWN_ID));
     }
 
-    private void onRejection(Step step, TraceMessage request, TraceMessage response) {
-        Rotation rotation = rotations.get(step.transactionalId());
+    private void onRejection(Rotation rotation, Step step, TraceMessage request, TraceMessage response) {
         int coordinator = response.fromNode();
         boolean informed = coordinator == rotation.response.fromNode()
                 || markerWriters.getOrDefault(rotation.oldId, Set.of()).contains(coordinator);

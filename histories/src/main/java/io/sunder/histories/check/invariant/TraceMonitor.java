@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -149,7 +150,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         List<String> names = partitions.keySet().stream()
                 .filter(name -> HeaderTopic.nameOf(name).equals(topic))
                 .toList();
-        names.forEach(name -> partitions.get(name).onDeleted());
+        names.forEach(name -> Objects.requireNonNull(partitions.get(name)).onDeleted());
         if (run.isDeletionRequested(historyName(topic + "-0"), event)) {
             names.forEach(name -> deletedPartitions.add(partitions.remove(name)));
             incarnations.put(topic, incarnations.getOrDefault(topic, 1) + 1);

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -123,7 +124,7 @@ final class CommittedContent {
                         log,
                         other,
                         offset,
-                        "; the transaction aborted, but the former commits it at offset " + marker.offset())
+                        "; the transaction aborted, but the former commits it at offset " + Objects.requireNonNull(marker).offset())
                 : Optional.empty();
     }
 

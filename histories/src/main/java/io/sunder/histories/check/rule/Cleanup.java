@@ -9,6 +9,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
 import java.util.BitSet;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -155,7 +156,7 @@ public final class Cleanup {
 
     private void addUnread(long from, long to, Absence absence) {
         if (from < to) {
-            finalGaps.put(to, new Unread(from, to, absence));
+            Objects.requireNonNull(finalGaps).put(to, new Unread(from, to, absence));
         }
     }
 

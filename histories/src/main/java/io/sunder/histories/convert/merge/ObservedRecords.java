@@ -60,8 +60,7 @@ final class ObservedRecords {
 
     /** Returns the partitions in which a value was observed, in order of their names. */
     Stream<String> partitionsWith(String value) {
-        return byPartition.keySet().stream()
-                .filter(partition -> byPartition.get(partition).get(value) != ABSENT);
+        return byPartition.entrySet().stream().filter(partition -> partition.getValue().get(value) != ABSENT).map(Map.Entry::getKey);
     }
 
     /** Returns whether a value was observed at several offsets of a partition. */

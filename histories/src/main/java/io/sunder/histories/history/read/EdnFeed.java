@@ -100,7 +100,7 @@ final class EdnFeed extends RowFeed {
             row += more ? 1 : 0;
             return more;
         } catch (EdnRowException e) {
-            throw new HistoryException(where, e.line(), e.getMessage());
+            throw new HistoryException(where, e.line(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -115,7 +115,7 @@ public final class Rows {
                 parseChunk(feed);
             }
         } catch (MalformedEventException | LongLineException e) {
-            throw source.error(lastCompleteLine + 1, e.getMessage());
+            throw source.error(lastCompleteLine + 1, String.valueOf(e.getMessage()));
         }
     }
 
@@ -172,7 +172,7 @@ public final class Rows {
     private void invalid(RowFeed feed, JsonParser parser, JacksonException e) {
         long line = feed.line(parser);
         if (e.getCause() instanceof LongLineException tooLong) {
-            throw source.error(line, tooLong.getMessage());
+            throw source.error(line, String.valueOf(tooLong.getMessage()));
         }
         if (e.getCause() instanceof IOException io) {
             throw source.unreadable(line, io);

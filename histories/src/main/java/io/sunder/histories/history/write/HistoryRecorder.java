@@ -415,12 +415,12 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private static LineBuffer encodeGeneric(LineBuffer tail, EventType type, String f, JsonNode value) {
-        tail.put(TYPES.get(type)).put(F).putString(f);
+        tail.put(Objects.requireNonNull(TYPES.get(type))).put(F).putString(f);
         return tail.put(VALUE).put(JSON.writeValueAsBytes(value));
     }
 
     private LineBuffer startEvent(int process, EventType type, OperationKind kind) {
-        return tail().put(PROCESS).put(process).put(TYPES.get(type)).put(KINDS.get(kind));
+        return tail().put(PROCESS).put(process).put(Objects.requireNonNull(TYPES.get(type))).put(Objects.requireNonNull(KINDS.get(kind)));
     }
 
     private LineBuffer tail() {

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Mixin;
@@ -125,7 +126,7 @@ public final class ScenarioOverrides {
             return cluster(settings);
         });
         if (TrustPolicy.isResult(Path.of(source))) {
-            trust.policy().require(Path.of(source), text, Privileges.of(scenario.withCluster(written.get())));
+            trust.policy().require(Path.of(source), text, Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
         }
         return scenario;
     }

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -251,10 +252,10 @@ final class AppendedEvents implements AutoCloseable {
     private void read(ConsumerClient consumer, String name, long first, int process, long deadline) {
         TopicPartition partition = PartitionNames.parse(name);
         history.invokeEndOffsets(process, List.of(name));
-        long end = consumer.endOffsets(
+        Map<TopicPartition, Long> ends = consumer.endOffsets(
                         List.of(partition),
-                        Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())))
-                .get(partition);
+                        Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())));
+        long end = Objects.requireNonNull(ends.get(partition));
         history.okEndOffsets(process, Map.of(name, end));
         history.assign(EventType.INVOKE, process, List.of(name), true, null);
         consumer.assignFromBeginning(List.of(partition));
@@ -267,7 +268,7 @@ final class AppendedEvents implements AutoCloseable {
                 if (consumed.offset() < first) {
                     continue;
                 }
-                JsonNode known = sent.get(name).get(text(consumed));
+                JsonNode known = Objects.requireNonNull(sent.get(name)).get(text(consumed));
                 if (known == null) {
                     // Not a violation: a missing send event is far more likely than a record invented by the broker.
                     history.completePoll(EventType.FAIL, process, "a record without an appended send");

@@ -188,7 +188,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     }
 
     private static List<Integer> notLater(Map<Integer, Integer> epochs, int epoch) {
-        return epochs.keySet().stream().filter(id -> epochs.get(id) <= epoch).toList();
+        return epochs.entrySet().stream().filter(entry -> entry.getValue() <= epoch).map(Map.Entry::getKey).toList();
     }
 
     /** The result can change while the log is read, because the voter set is part of it. */

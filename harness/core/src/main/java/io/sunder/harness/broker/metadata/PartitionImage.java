@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -169,7 +170,7 @@ public final class PartitionImage {
                 state.leaderEpoch(),
                 state.isr(),
                 state.elr(),
-                ids.get(PartitionName.topicOf(state.partition())));
+                Objects.requireNonNull(ids.get(PartitionName.topicOf(state.partition()))));
     }
 
     /** Returns the changes since the previous call, in log order. */

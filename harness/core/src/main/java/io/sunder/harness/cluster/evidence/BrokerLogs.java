@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -91,7 +92,7 @@ public final class BrokerLogs {
         } catch (IOException e) {
             throw file.unreadable(0, e);
         } catch (UncheckedIOException e) {
-            throw file.unreadable(0, e.getCause());
+            throw file.unreadable(0, Objects.requireNonNull(e.getCause()));
         }
     }
 

@@ -21,6 +21,7 @@ import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.FaultEffects;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -131,7 +132,7 @@ public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) im
         public Optional<String> witness() {
             if (requested && proof.isEmpty()) {
                 Map<String, Long> starts = new TreeMap<>(administrator.logStartOffsets(offsets.keySet()));
-                starts.entrySet().removeIf(start -> start.getValue() < offsets.get(start.getKey()));
+                starts.entrySet().removeIf(start -> start.getValue() < Objects.requireNonNull(offsets.get(start.getKey())));
                 proof = starts.entrySet().stream()
                         .findFirst()
                         .filter(unused -> starts.size() == offsets.size())

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,6 +29,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.AlterReplicaLogDirsOptions;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
@@ -40,6 +42,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
@@ -103,12 +106,11 @@ public final class KafkaAdministrator implements Administrator {
     }
 
     private List<TopicPartitionInfo> partitions(String topic) {
-        return await(
+        Map<String, TopicDescription> topics = await(
                         "the topic " + topic + " cannot be described",
                         admin.describeTopics(List.of(topic)).allTopicNames(),
-                        SHORT_TIMEOUT)
-                .get(topic)
-                .partitions();
+                        SHORT_TIMEOUT);
+        return Objects.requireNonNull(topics.get(topic)).partitions();
     }
 
     @Override
@@ -230,12 +232,11 @@ public final class KafkaAdministrator implements Administrator {
     @Override
     public Map<String, String> settings(SettingsOwner owner) {
         ConfigResource resource = resource(owner);
-        Collection<ConfigEntry> entries = await(
+        Map<ConfigResource, Config> configs = await(
                         "the settings of " + owner + " cannot be read",
                         admin.describeConfigs(List.of(resource)).all(),
-                        REQUEST_TIMEOUT)
-                .get(resource)
-                .entries();
+                        REQUEST_TIMEOUT);
+        Collection<ConfigEntry> entries = Objects.requireNonNull(configs.get(resource)).entries();
         Map<String, String> settings = new HashMap<>();
         for (ConfigEntry entry : entries) {
             if (entry.value() != null && isSetOn(entry.source(), owner)) {
@@ -298,7 +299,7 @@ public final class KafkaAdministrator implements Administrator {
         var options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
         Map<String, LogDirDescription> directories = await(
                 "the log directories of broker-" + broker + " cannot be described",
-                admin.describeLogDirs(List.of(id), options).descriptions().get(id),
+                Objects.requireNonNull(admin.describeLogDirs(List.of(id), options).descriptions().get(id)),
                 SHORT_TIMEOUT);
         List<LogDirState> states = new ArrayList<>();
         new TreeMap<>(directories)
@@ -350,8 +351,8 @@ public final class KafkaAdministrator implements Administrator {
     public Optional<String> finalizeLatest() {
         FeatureMetadata features = await(
                 "the features cannot be described", admin.describeFeatures().featureMetadata(), REQUEST_TIMEOUT);
-        short before = features.finalizedFeatures().get(METADATA_VERSION).maxVersionLevel();
-        short latest = features.supportedFeatures().get(METADATA_VERSION).maxVersion();
+        short before = Objects.requireNonNull(features.finalizedFeatures().get(METADATA_VERSION)).maxVersionLevel();
+        short latest = Objects.requireNonNull(features.supportedFeatures().get(METADATA_VERSION)).maxVersion();
         if (before >= latest) {
             return Optional.empty();
         }
@@ -376,7 +377,8 @@ public final class KafkaAdministrator implements Administrator {
         try {
             return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new AdminException(problem + ": " + e.getCause().getMessage(), e.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            throw new AdminException(problem + ": " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
             throw new AdminException(problem + ": no response within " + timeout.toSeconds() + " s", e);
         } catch (InterruptedException e) {

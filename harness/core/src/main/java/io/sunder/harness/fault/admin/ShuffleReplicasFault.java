@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -119,7 +120,7 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
             }
             if (!round.isEmpty()) {
                 moved.addAll(round.keySet());
-                administrator.alterReassignments(round).forEach(partition -> count(partition, round.get(partition)));
+                administrator.alterReassignments(round).forEach(partition -> count(partition, Objects.requireNonNull(round.get(partition))));
             }
         }
 
@@ -127,13 +128,17 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
         private void count(String partition, Optional<List<Integer>> accepted) {
             if (accepted.isEmpty()) {
                 cancelled.incrementAndGet();
-            } else if (!Set.copyOf(accepted.get()).equals(Set.copyOf(original.get(partition)))) {
+            } else if (!Set.copyOf(accepted.get()).equals(Set.copyOf(originalReplicas(partition)))) {
                 started.incrementAndGet();
             }
         }
 
-        private List<Integer> drawReplicas(String partition) {
-            int factor = original.get(partition).size();
+        private List<Integer> originalReplicas(String partition) {
+        return Objects.requireNonNull(original.get(partition));
+    }
+
+    private List<Integer> drawReplicas(String partition) {
+            int factor = originalReplicas(partition).size();
             int count = Math.max(minReplicas(factor), factor - 1 + random.nextInt(3));
             return Shuffle.of(brokers, random).stream().limit(count).toList();
         }
@@ -144,7 +149,7 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
             boolean restored = healCheck.awaitEnd(() -> {
                 if (!moved.isEmpty()) {
                     Map<String, Optional<List<Integer>>> back = new LinkedHashMap<>();
-                    moved.forEach(partition -> back.put(partition, Optional.of(original.get(partition))));
+                    moved.forEach(partition -> back.put(partition, Optional.of(originalReplicas(partition))));
                     moved.removeAll(administrator.alterReassignments(back));
                 }
                 return !moved.isEmpty();

@@ -21,6 +21,7 @@ import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.simulator.disk.DiskFault;
 import io.sunder.simulator.disk.DiskFault.Operation;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -138,7 +139,7 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
         public void heal() {
             super.heal();
             Injection.healEach(faults.keySet(), id -> {
-                if (faults.get(id).count() > 0 && !injected.contains(id)) {
+                if (Objects.requireNonNull(faults.get(id)).count() > 0 && !injected.contains(id)) {
                     awaitExit(id);
                     startIfExited(id);
                     injected.add(id);

@@ -34,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -223,7 +224,7 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
                 if (!repaired.contains(id)) {
                     ClusterException.wrapIo(
                             failed.get(id) + " of " + name(id) + " cannot be repaired",
-                            () -> cluster.node(id).repairLogDir(failed.get(id), replace));
+                            () -> cluster.node(id).repairLogDir(Objects.requireNonNull(failed.get(id)), replace));
                     repaired.add(id);
                 }
                 startIfExited(id);

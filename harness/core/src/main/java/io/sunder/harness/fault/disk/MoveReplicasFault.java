@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -149,7 +150,7 @@ public record MoveReplicasFault(Selector nodes, Optional<String> partition, Dura
 
             Map<String, String> round = drawRound(current, online);
             for (String accepted : round.isEmpty() ? Set.<String>of() : administrator.moveReplicas(broker, round)) {
-                if (round.get(accepted).equals(current.get(accepted))) {
+                if (Objects.requireNonNull(round.get(accepted)).equals(current.get(accepted))) {
                     pending.remove(accepted);
                 } else {
                     pending.put(accepted, round.get(accepted));

@@ -6,6 +6,7 @@ import io.sunder.harness.fault.Roles;
 import io.sunder.harness.io.yaml.YamlMapping;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -184,14 +185,15 @@ public sealed interface Condition
             AtomicReference<OptionalInt> first = new AtomicReference<>(OptionalInt.empty());
             return () -> {
                 OptionalInt now = run.roles().leader(partition);
-                if (now.isEmpty() || first.get().isEmpty()) {
+                OptionalInt initial = Objects.requireNonNull(first.get());
+                if (now.isEmpty() || initial.isEmpty()) {
                     first.compareAndSet(OptionalInt.empty(), now);
                     return Optional.empty();
                 }
-                return now.equals(first.get())
+                return now.equals(initial)
                         ? Optional.empty()
                         : Optional.of(partition + " is led by " + now.getAsInt() + ", initially by "
-                                + first.get().getAsInt());
+                                + initial.getAsInt());
             };
         }
 

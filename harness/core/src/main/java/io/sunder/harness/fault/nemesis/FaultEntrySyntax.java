@@ -16,6 +16,7 @@ import io.sunder.harness.io.yaml.YamlValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -104,7 +105,7 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
             return;
         }
         String name = found.get();
-        YamlValue value = entry.map().get(name);
+        YamlValue value = Objects.requireNonNull(entry.map().get(name));
         if (KIND_SYNONYMS.contains(name)) {
             List<FaultKind> named = value.isMap() || value.isList() ? List.of() : FaultKinds.resembling(value.text());
             FaultKind kind = named.stream().findFirst().orElse(FaultKinds.ALL.get(0));

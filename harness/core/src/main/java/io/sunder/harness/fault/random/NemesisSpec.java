@@ -77,7 +77,7 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
             });
             return spec;
         } catch (IllegalArgumentException e) {
-            throw nemesis.error(e.getMessage());
+            throw nemesis.error(String.valueOf(e.getMessage()));
         }
     }
 

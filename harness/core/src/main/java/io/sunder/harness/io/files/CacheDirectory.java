@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -114,10 +115,10 @@ public final class CacheDirectory {
     /** Returns why a directory is unusable, or an empty string if it is usable. */
     private static String problem(Path directory) throws IOException {
         Map<String, Object> unix = Files.readAttributes(directory, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
-        if (((Number) unix.get("uid")).longValue() != userId()) {
+        if (((Number) Objects.requireNonNull(unix.get("uid"))).longValue() != userId()) {
             return "belongs to another user";
         }
-        if ((((Number) unix.get("mode")).intValue() & WRITABLE_BY_OTHERS) != 0) {
+        if ((((Number) Objects.requireNonNull(unix.get("mode"))).intValue() & WRITABLE_BY_OTHERS) != 0) {
             return "is writable by other users, who may have put code there: remove it";
         }
         return Files.isWritable(directory) ? "" : "is not writable";

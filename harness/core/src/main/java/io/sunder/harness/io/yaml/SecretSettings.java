@@ -114,8 +114,7 @@ public final class SecretSettings {
 
     /** Returns the names of the settings with masked secrets. */
     public static List<String> missing(Map<String, String> settings) {
-        return settings.keySet().stream()
-                .filter(name -> isMasked(settings.get(name)))
+        return settings.entrySet().stream().filter(setting -> isMasked(setting.getValue())).map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -84,7 +85,7 @@ public final class YamlValue {
     /** Returns the absolute directory of the document's file, or the working directory if it is not from a file. */
     public Path directory() {
         File file = new File(source).getAbsoluteFile();
-        return (file.isFile() ? file.toPath().getParent() : Path.of("").toAbsolutePath()).normalize();
+        return (file.isFile() ? Objects.requireNonNull(file.toPath().getParent()) : Path.of("").toAbsolutePath()).normalize();
     }
 
     public ScenarioException error(String problem) {

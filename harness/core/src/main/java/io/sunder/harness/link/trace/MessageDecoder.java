@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -148,12 +149,12 @@ final class MessageDecoder {
     }
 
     MessageBody decodeRequest(RequestHeader header, ByteBuffer body) {
-        return requests.get(header.apiKey()).apply(header.apiKey().messageType.newRequest(), body, header.apiVersion());
+        return Objects.requireNonNull(requests.get(header.apiKey())).apply(header.apiKey().messageType.newRequest(), body, header.apiVersion());
     }
 
     MessageBody decodeResponse(RequestHeader request, ByteBuffer body) {
-        return responses
-                .get(request.apiKey())
+        return Objects.requireNonNull(responses
+                .get(request.apiKey()))
                 .apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -104,8 +105,7 @@ public final class TraceRecorder implements AutoCloseable {
     public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
-        proxies.keySet().stream()
-                .filter(name -> proxies.get(name).isFromInstance())
+        proxies.entrySet().stream().filter(proxy -> proxy.getValue().isFromInstance()).map(Map.Entry::getKey)
                 .forEach(exactProxies::add);
         TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
         activity = traffic.activity();
@@ -198,7 +198,8 @@ public final class TraceRecorder implements AutoCloseable {
             synchronized (TraceRecorder.this) {
                 poll();
                 long merged = merger.map(all -> all.connection(0, connection)).orElse(connection);
-                Route route = request ? routes.get(proxy) : routes.get(proxy).reversed();
+                Route forward = Objects.requireNonNull(routes.get(proxy));
+                Route route = request ? forward : forward.reversed();
                 try {
                     return decoder.flatMap(traffic -> traffic.preview(merged, request, frame))
                             .map(body -> feed.arrived(route.from(), route.to(), body))
@@ -276,7 +277,8 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     private void accept(CapturedEvent event, long connection, long timeNanos, long events) {
-        decoder.orElseThrow().accept(event, connection, routes.get(event.proxy()), timeNanos - originNanos, events);
+        Route route = Objects.requireNonNull(routes.get(event.proxy()));
+        decoder.orElseThrow().accept(event, connection, route, timeNanos - originNanos, events);
     }
 
     /** Stops for good: without the lost frames, fetch sessions and metadata cannot be followed. */

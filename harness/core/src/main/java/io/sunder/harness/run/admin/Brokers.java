@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,17 +61,21 @@ public record Brokers(SortedMap<Integer, BrokerEndpoint> endpoints, List<Integer
 
     /** Returns how a command of the user connects to the brokers directly. */
     public ClientAccess access() {
-        return new ClientAccess(servers, endpoints.get(1).security());
+        return new ClientAccess(servers, endpoint(1).security());
     }
 
     /** Returns the connection properties for an admin client. */
     public Map<String, Object> clientProperties() {
-        Map<String, Object> properties = new HashMap<>(endpoints.get(1).security());
+        Map<String, Object> properties = new HashMap<>(endpoint(1).security());
         properties.put("bootstrap.servers", servers);
         return properties;
     }
 
     public BrokerConnection connect(int number, Duration timeout) {
-        return new BrokerConnection(endpoints.get(number), "sunder-observer", timeout);
+        return new BrokerConnection(endpoint(number), "sunder-observer", timeout);
+    }
+
+    private BrokerEndpoint endpoint(int number) {
+        return Objects.requireNonNull(endpoints.get(number));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -119,7 +120,7 @@ public final class ClusterAdmin implements AutoCloseable {
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
         return KafkaAdministrator.tryGet(
                         admin.describeConfigs(List.of(resource), options).all())
-                .map(all -> all.get(resource).entries())
+                .map(all -> Objects.requireNonNull(all.get(resource)).entries())
                 .orElse(List.of());
     }
 
@@ -222,7 +223,8 @@ public final class ClusterAdmin implements AutoCloseable {
         try {
             return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new RunException(problem + ": " + e.getCause().getMessage(), e.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            throw new RunException(problem + ": " + cause.getMessage(), cause);
         } catch (TimeoutException e) {
             throw new RunException(problem + ": no response within " + TIMEOUT.toSeconds() + " s", e);
         }

@@ -195,7 +195,7 @@ final class ApplicationPhase {
         try {
             Results.chunks(ResultSet.ELSEWHERE, 0, reader.elsewhere()).forEach(history::record);
         } catch (ListingException | KafkaException e) {
-            run.console().note(e.getMessage());
+            run.console().note(String.valueOf(e.getMessage()));
         }
     }
 

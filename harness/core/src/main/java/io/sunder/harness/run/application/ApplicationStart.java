@@ -70,7 +70,7 @@ final class ApplicationStart {
                         List.of());
             }
         } catch (ClusterException | ListingException e) {
-            throw running.failure(e.getMessage());
+            throw running.failure(String.valueOf(e.getMessage()));
         }
         for (Program program : application.programs()) {
             start(program);

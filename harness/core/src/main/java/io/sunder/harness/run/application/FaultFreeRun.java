@@ -60,7 +60,7 @@ final class FaultFreeRun {
             bed.trace().registerTopicIds(topicIds);
             return process(bed, input);
         } catch (ClusterException | KafkaException | ScenarioException | StoppedException e) {
-            throw failure(e.getMessage());
+            throw failure(String.valueOf(e.getMessage()));
         } finally {
             run.stop().onForce(tested.cluster()::close);
             run.saveEvidence(

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -85,10 +86,10 @@ final class InputFeed implements InputWorker.Feed {
                             RecordCodec.encode(
                                     record,
                                     Optional.ofNullable(printed.get(record.number())),
-                                    partitions.get(topicOf(record).name()))))
+                                    Objects.requireNonNull(partitions.get(topicOf(record).name())))))
                     .toList();
         } catch (ListingException | IllegalArgumentException e) {
-            throw running.failure(e.getMessage());
+            throw running.failure(String.valueOf(e.getMessage()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.sunder.harness.application.Instance;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Follows the instances after the last heal, until each has shown that it works again. */
@@ -31,7 +32,7 @@ final class InstanceRecovery {
     /** Describes an instance that keeps exiting, if there is one. */
     Optional<String> keepsExiting() {
         return running.deployment().all().stream()
-                .filter(instance -> instance.failures() - earlierFailures.get(instance) >= MAX_FAILURES)
+                .filter(instance -> instance.failures() - Objects.requireNonNull(earlierFailures.get(instance)) >= MAX_FAILURES)
                 .findFirst()
                 .map(instance -> instance.lastFailure().orElseThrow().describe() + " (" + MAX_FAILURES
                         + " exits after the last heal)");
@@ -53,7 +54,7 @@ final class InstanceRecovery {
         if (instance.hasFailed()) {
             return Optional.of(instance.describe() + " has exited");
         }
-        if (start == readyStart.get(instance) || !instance.isAlive()) {
+        if (start == Objects.requireNonNull(readyStart.get(instance)) || !instance.isAlive()) {
             return Optional.empty();
         }
         boolean young = instance.age().compareTo(MAX_OBSERVATION) < 0;

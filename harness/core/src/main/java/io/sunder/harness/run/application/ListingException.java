@@ -10,4 +10,10 @@ final class ListingException extends Exception {
         super(problem);
         this.permanent = permanent;
     }
+
+    /** Returns the message, which is never null. */
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -153,10 +154,10 @@ final class ResultReader {
         try {
             return records.stream()
                     .map(record -> RecordCodec.decode(
-                            record, decoded.get(List.of(command.get(), RecordCodec.toDecode(record)))))
+                            record, Objects.requireNonNull(decoded.get(List.of(command.get(), RecordCodec.toDecode(record))))))
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new ListingException(e.getMessage(), true);
+            throw new ListingException(String.valueOf(e.getMessage()), true);
         }
     }
 

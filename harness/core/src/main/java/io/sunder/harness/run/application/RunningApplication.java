@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 
@@ -49,10 +50,10 @@ final class RunningApplication implements AutoCloseable {
                     .addService(
                             position,
                             name,
-                            environment
+                            Objects.requireNonNull(environment
                                     .routes(ApplicationEnvironment.NO_INSTANCE)
                                     .services()
-                                    .get(name),
+                                    .get(name)),
                             application.instances().size());
         }
         this.deployment = new Deployment(environment, listener, run.console()::progress);
@@ -64,7 +65,7 @@ final class RunningApplication implements AutoCloseable {
         try {
             return InputRecords.of(application, scenario.seed());
         } catch (IllegalArgumentException e) {
-            throw new ScenarioException(scenario.name(), e.getMessage());
+            throw new ScenarioException(scenario.name(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -186,7 +187,7 @@ public final class ContractObserver implements ContractListener {
     }
 
     private void recordIfChanged(String name, long notBeforeEvent) {
-        Followed topic = topics.get(name);
+        Followed topic = Objects.requireNonNull(topics.get(name));
         Contract contract = topic.settings.contract(clockSkew);
         if (!contract.equals(topic.recorded)) {
             topic.recorded = contract;
@@ -203,15 +204,13 @@ public final class ContractObserver implements ContractListener {
 
     /** Returns the topics that a broker must be asked about. */
     synchronized List<String> awaited(int broker) {
-        return topics.keySet().stream()
-                .filter(name -> source == Source.REQUESTS_AND_REPORTS
-                        || topics.get(name).unconfirmed.containsKey(broker))
+        return topics.entrySet().stream().filter(topic -> source == Source.REQUESTS_AND_REPORTS || topic.getValue().unconfirmed.containsKey(broker)).map(Map.Entry::getKey)
                 .toList();
     }
 
     /** Adds a broker's report of an {@link #awaited} topic, requested after all events below {@code asOfEvent}. */
     synchronized void reported(int broker, String name, Report report, long asOfEvent) {
-        Followed topic = topics.get(name);
+        Followed topic = Objects.requireNonNull(topics.get(name));
         if (source == Source.REQUESTS_AND_REPORTS) {
             LastReport last = topic.reports.getOrDefault(broker, new LastReport(topic.settings.initial(), 0));
             topic.reports.put(broker, new LastReport(report.config, asOfEvent));

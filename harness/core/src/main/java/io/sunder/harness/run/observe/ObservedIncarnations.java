@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import org.apache.kafka.common.Uuid;
 
@@ -58,7 +59,7 @@ public final class ObservedIncarnations {
             int deleted = ids.indexOf(state.topicId().get());
             return OptionalInt.of((deleted < 0 ? ids.size() : deleted) + 1);
         }
-        boolean latest = ids.isEmpty() || follows(report, settled.get(topic));
+        boolean latest = ids.isEmpty() || follows(report, Objects.requireNonNull(settled.get(topic)));
         return latest ? OptionalInt.of(ids.size() + 1) : OptionalInt.empty();
     }
 

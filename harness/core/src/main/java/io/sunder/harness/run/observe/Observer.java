@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -97,7 +98,7 @@ public final class Observer implements AutoCloseable {
         repeat(INTERVAL, () -> {
             Map<Integer, Response> fresh = fresh();
             journal.observed(
-                    Source.CLUSTER, ClusterView.merge(states(fresh)).toReports(broker -> fresh.get(broker).asOfEvent));
+                    Source.CLUSTER, ClusterView.merge(states(fresh)).toReports(broker -> Objects.requireNonNull(fresh.get(broker)).asOfEvent));
         });
     }
 

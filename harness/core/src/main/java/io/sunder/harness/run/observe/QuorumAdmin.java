@@ -6,6 +6,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.VoterChanges;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.kafka.common.message.VotersRecord;
@@ -43,7 +44,7 @@ public record QuorumAdmin(BrokerCluster cluster, ControllerObserver observer) im
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
         try (QuorumClient client =
-                new QuorumClient(cluster.controllerAddresses().get(leader.getAsInt()), TIMEOUT)) {
+                new QuorumClient(Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
             return request.send(client, voter.get());
         } catch (IOException e) {
             return Errors.NETWORK_EXCEPTION;

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -142,7 +143,7 @@ public final class AgedTransactionalIds {
     /** Returns the brokers of each partition of the transaction log, with its leader first. */
     private Optional<Map<String, List<Integer>>> replicas() {
         return KafkaAdministrator.tryGet(
-                        admin.describeTopics(List.of(TOPIC)).topicNameValues().get(TOPIC))
+                        Objects.requireNonNull(admin.describeTopics(List.of(TOPIC)).topicNameValues().get(TOPIC)))
                 .filter(topic -> topic.partitions().stream().allMatch(partition -> partition.leader() != null))
                 .map(topic -> {
                     Map<String, List<Integer>> replicas = new HashMap<>();
@@ -193,7 +194,7 @@ public final class AgedTransactionalIds {
                 result.get();
             }
         } catch (ExecutionException e) {
-            throw failure(TOPIC + " rejected a record: " + e.getCause().getMessage());
+            throw failure(TOPIC + " rejected a record: " + Objects.requireNonNull(e.getCause()).getMessage());
         }
     }
 
@@ -229,9 +230,10 @@ public final class AgedTransactionalIds {
         if (states.isEmpty()) {
             return Optional.of("the coordinator did not describe the aged transactional ids");
         }
-        List<String> exhausted = producerIds.keySet().stream()
-                .filter(id -> states.get().get(id).producerId() != producerIds.get(id)
-                        || states.get().get(id).producerEpoch() >= LAST_EPOCH)
+        List<String> exhausted = producerIds.entrySet().stream().filter(aged -> {
+TransactionDescription state = Objects.requireNonNull(states.get().get(aged.getKey()));
+return state.producerId() != aged.getValue() || state.producerEpoch() >= LAST_EPOCH;
+}).map(Map.Entry::getKey)
                 .toList();
         LOG.info("transactional ids that exhausted their epochs: {}", exhausted);
         return exhausted.isEmpty()

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -64,7 +65,7 @@ public record BrokerComparison(Duration limit, Clock clock, BooleanSupplier stop
                             brokers.numbers(),
                             broker -> controllers
                                     .committed()
-                                    .flatMap(topics -> compare(topics, broker, connections.get(broker), logDirs)));
+                                    .flatMap(topics -> compare(topics, broker, Objects.requireNonNull(connections.get(broker)), logDirs)));
             if (!run.stop().isRequested()) {
                 journal.observed(result);
             }

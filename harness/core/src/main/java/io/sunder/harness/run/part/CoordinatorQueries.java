@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -114,7 +115,7 @@ public final class CoordinatorQueries {
         String topic = Topic.GROUP_METADATA_TOPIC_NAME;
         Request<List<TopicPartition>> request = () -> {
             List<TopicPartition> partitions =
-                    await(admin.describeTopics(List.of(topic)).topicNameValues().get(topic)).partitions().stream()
+                    await(Objects.requireNonNull(admin.describeTopics(List.of(topic)).topicNameValues().get(topic))).partitions().stream()
                             .map(partition -> new TopicPartition(topic, partition.partition()))
                             .toList();
             await(admin.describeProducers(partitions).all());
@@ -203,7 +204,7 @@ public final class CoordinatorQueries {
         Collection<TransactionDescription> known =
                 await(admin.describeTransactions(ids).all()).values();
         return partitions.stream()
-                .flatMap(partition -> inTransaction(leaders.get(partition))
+                .flatMap(partition -> inTransaction(Objects.requireNonNull(leaders.get(partition)))
                         .map(producer -> new OpenTransaction(
                                 current.historyName(partition.toString()),
                                 producer.producerId(),
@@ -232,7 +233,7 @@ public final class CoordinatorQueries {
         try {
             return Optional.of(request.send());
         } catch (ExecutionException e) {
-            failed.accept(ClientErrors.text(e.getCause()));
+            failed.accept(ClientErrors.text(Objects.requireNonNull(e.getCause())));
         } catch (TimeoutException e) {
             failed.accept("no response within " + TIMEOUT.toSeconds() + " s");
         }

@@ -32,6 +32,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -204,7 +205,7 @@ public final class MetadataWorkload implements AutoCloseable {
         journal.observed(write);
         boolean acknowledged = false;
         try {
-            acknowledged = writers.get(leader).write(keys, created, write.deleted());
+            acknowledged = Objects.requireNonNull(writers.get(leader)).write(keys, created, write.deleted());
         } catch (IOException e) {
             LOG.debug("the outcome of a metadata write is unknown", e);
         }
@@ -275,8 +276,7 @@ public final class MetadataWorkload implements AutoCloseable {
     }
 
     private List<Integer> brokersWith(int marker) {
-        return reads.keySet().stream()
-                .filter(broker -> reads.get(broker).stream().anyMatch(key -> key >= marker))
+        return reads.entrySet().stream().filter(read -> read.getValue().stream().anyMatch(key -> key >= marker)).map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -298,7 +298,7 @@ public final class MetadataWorkload implements AutoCloseable {
             return Optional.empty();
         }
         try (QuorumClient client =
-                new QuorumClient(cluster.controllerAddresses().get(leader.getAsInt()), TIMEOUT)) {
+                new QuorumClient(Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
             return client.describe();
         } catch (IOException e) {
             return Optional.empty();

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -79,7 +80,7 @@ public final class DockerCluster extends BrokerCluster {
             ContainerAddresses addresses = new ContainerAddresses(
                     network.subnet(),
                     spec.topology(),
-                    port -> engines.get(Addresses.CLIENT).hostAddress(port));
+                    port -> Objects.requireNonNull(engines.get(Addresses.CLIENT)).hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
             Optional<RealToxiproxy> toxiproxy =
                     images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -89,7 +90,7 @@ record EngineContainer(
         install.accept(new ContainerFiles(daemon, id));
         daemon.call("start container " + command.getName(), docker -> docker.startContainerCmd(id));
         Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);
-        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(hostAddresses.get(API_PORT), token));
+        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(Objects.requireNonNull(hostAddresses.get(API_PORT)), token));
     }
 
     /** Returns the address at which the harness reaches a container port. */

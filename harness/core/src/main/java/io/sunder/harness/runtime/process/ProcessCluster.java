@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -87,7 +88,7 @@ public final class ProcessCluster extends BrokerCluster {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<MountedDisk> disk = Optional.ofNullable(disks.get(node));
                 processes.add(new NodeProcess(
-                        node, files, spec, commands.get(node), claim.addresses().boundBy(node), record, disk));
+                        node, files, spec, Objects.requireNonNull(commands.get(node)), claim.addresses().boundBy(node), record, disk));
             }
             return new ProcessCluster(spec, claim, credentials, record, processes);
         } catch (RuntimeException e) {
@@ -147,7 +148,7 @@ public final class ProcessCluster extends BrokerCluster {
         List<MeshCheck.NodeConnections> seen = new ArrayList<>();
         ConnectionTable.of(live.keySet())
                 .forEach((pid, connections) ->
-                        seen.add(new MeshCheck.NodeConnections(live.get(pid), "pid " + pid, connections)));
+                        seen.add(new MeshCheck.NodeConnections(Objects.requireNonNull(live.get(pid)), "pid " + pid, connections)));
         return seen;
     }
 

@@ -11,6 +11,7 @@ import io.sunder.simulator.kernel.SimulatedProcess;
 import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.net.SimulatedSocketChannel;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.Channel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,9 +76,8 @@ final class SimulatedPrograms implements RunningProgram.Host {
         for (Channel channel : process.channels()) {
             if (channel instanceof SimulatedSocketChannel socket
                     && (socket.isConnected() || (alsoPending && socket.isConnectionPending()))) {
-                connections.add(new TcpConnection(
-                        socket.getLocalAddress(),
-                        Objects.requireNonNullElse(socket.getRemoteAddress(), socket.getLocalAddress())));
+                InetSocketAddress local = Objects.requireNonNull(socket.getLocalAddress());
+                connections.add(new TcpConnection(local, Objects.requireNonNullElse(socket.getRemoteAddress(), local)));
             }
         }
         return connections;

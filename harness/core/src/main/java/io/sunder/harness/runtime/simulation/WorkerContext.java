@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What the nodes of a simulation get from its worker: their classes and their log level. */
 final class WorkerContext implements AutoCloseable {
@@ -40,7 +41,7 @@ final class WorkerContext implements AutoCloseable {
                 jars -> new ProgramClassLoader(
                         jars.stream().map(Path::of).toList(),
                         List.of(LibraryHooks.class.getName(), CoverageProbes.class.getName())));
-        request.plugins().get(target.toString()).forEach(jar -> loader.append(Path.of(jar)));
+        Objects.requireNonNull(request.plugins().get(target.toString())).forEach(jar -> loader.append(Path.of(jar)));
         return loader;
     }
 

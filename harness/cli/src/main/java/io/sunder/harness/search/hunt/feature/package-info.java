@@ -5,4 +5,5 @@
  * that retry for a long time fill every gap with the same records (Groce et al., Swarm Testing, ISSTA 2012).
  * {@link io.sunder.harness.search.hunt.feature.Features} lists them.
  */
+@org.jspecify.annotations.NullMarked
 package io.sunder.harness.search.hunt.feature;
