@@ -351,8 +351,13 @@ public final class KafkaAdministrator implements Administrator {
     public Optional<String> finalizeLatest() {
         FeatureMetadata features = await(
                 "the features cannot be described", admin.describeFeatures().featureMetadata(), REQUEST_TIMEOUT);
-        short before = Objects.requireNonNull(features.finalizedFeatures().get(METADATA_VERSION)).maxVersionLevel();
-        short latest = Objects.requireNonNull(features.supportedFeatures().get(METADATA_VERSION)).maxVersion();
+        var finalized = features.finalizedFeatures().get(METADATA_VERSION);
+        var supported = features.supportedFeatures().get(METADATA_VERSION);
+        if (finalized == null || supported == null) {
+            throw new AdminException("the cluster does not report the feature " + METADATA_VERSION);
+        }
+        short before = finalized.maxVersionLevel();
+        short latest = supported.maxVersion();
         if (before >= latest) {
             return Optional.empty();
         }
