@@ -594,6 +594,7 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
           <configuration>
+            <failOnWarning>true</failOnWarning>
             <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
             <!-- The test scope would remove a library that another module needs at run time. -->
             <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
@@ -681,7 +682,7 @@
           <!-- ModuleClassPath reads this list, to start a module in another JVM. -->
           <execution>
             <id>record-class-path</id>
-            <phase>compile</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>build-classpath</goal>
             </goals>

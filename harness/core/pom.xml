@@ -170,7 +170,7 @@
         <executions>
           <execution>
             <id>embed-node-jar</id>
-            <phase>generate-resources</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>

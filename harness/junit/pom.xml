@@ -32,11 +32,6 @@
           <groupId>org.jacoco</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <!-- It comes with Testcontainers, which is optional here. -->
-        <exclusion>
-          <groupId>com.github.docker-java</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -55,10 +50,15 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need this one. -->
+    <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need these two. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>com.github.docker-java</groupId>
+      <artifactId>docker-java-api</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -47,7 +47,7 @@
           </execution>
           <execution>
             <id>early-jar</id>
-            <phase>compile</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>jar</goal>
             </goals>

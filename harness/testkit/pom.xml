@@ -87,13 +87,6 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
           <artifactId>sunder-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

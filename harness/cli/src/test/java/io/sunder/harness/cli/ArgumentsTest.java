@@ -95,7 +95,7 @@ class ArgumentsTest {
             explain slice /nowhere.jsonl --event 1 | /nowhere.jsonl: there is no such file
             explain slice x.jsonl                 | select the finding with exactly one of
             explain slice x.jsonl --anomaly lost  | unknown guarantee or anomaly 'lost'
-            explain slice ../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
+            explain slice ../../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
             explain slice x.jsonl --anomaly lost-write:0 | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             replay nothing --times 0              | --times must be at least 1, not 0

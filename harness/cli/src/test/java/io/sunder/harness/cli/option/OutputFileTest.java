@@ -101,9 +101,9 @@ class OutputFileTest {
     @EnabledIf("hasFullDevice")
     @ValueSource(
             strings = {
-                "check ../histories/examples/sends-overlap.jsonl",
-                "export ../histories/examples/duplicate.jsonl --format csv",
-                "explain slice ../histories/examples/duplicate.jsonl --anomaly duplicate",
+                "check ../../histories/examples/sends-overlap.jsonl",
+                "export ../../histories/examples/duplicate.jsonl --format csv",
+                "explain slice ../../histories/examples/duplicate.jsonl --anomaly duplicate",
                 "run quickstart --print"
             })
     void aFullDiskUnderStandardOutputIsAHarnessError(String command) throws IOException, InterruptedException {

@@ -76,7 +76,7 @@ class JsonSchemasTest {
     @Test
     void theBundledTargetFilesAreValid() throws IOException {
         for (String name : TargetFile.BUNDLED) {
-            Path file = Path.of("src/main/resources/io/sunder/harness/broker", name + ".yaml");
+            Path file = Path.of("../core/src/main/resources/io/sunder/harness/broker", name + ".yaml");
             assertThat(errors(TARGET, Files.readString(file))).as(name).isEmpty();
         }
     }
