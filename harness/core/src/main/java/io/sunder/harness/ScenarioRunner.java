@@ -2,7 +2,6 @@ package io.sunder.harness;
 
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.ScenarioRun;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.RunListener;
@@ -71,9 +70,7 @@ public final class ScenarioRunner {
      */
     public RunResult execute(Instant now, RunListener listener) throws InterruptedException {
         Validation.require(settings);
-        if (settings.isSimulated()) {
-            SimulatedRun.prepare(console);
-        }
+        settings.runtime().prepare(console);
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), now);
         console.print("run       " + directory.path());

@@ -3,9 +3,10 @@ package io.sunder.harness;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Interruption;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.client.Clock;
@@ -34,7 +35,8 @@ public final class SimulationEntry {
                 directory,
                 new LinkEngine.Embedded(),
                 readyTimeout,
-                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+                Runtimes.forExactReplay(),
+                ImageSettings.none());
         ScenarioRunner run = new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system());
         run.conclusion(RunDirectory.of(directory)).conclude(run.recordAndCheck(RunDirectory.of(directory)));
     }

@@ -1,17 +1,18 @@
 package io.sunder.testkit;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Tag;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.link.LinkFault;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("ci")
@@ -89,6 +92,36 @@ class ModuleDirectionsTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(parts)
                 .check(HARNESS);
+    }
+
+    @Test
+    void onlyTheRegistryNamesTheRuntimes() {
+        classes()
+                .that()
+                .implement(ClusterRuntime.class)
+                .should()
+                .onlyHaveDependentClassesThat()
+                .haveNameMatching(".*\\.Runtimes|io\\.sunder\\.harness\\.runtime\\.\\w+\\.\\w+Runtime(\\$.*)?")
+                .check(OURS);
+    }
+
+    /** Central code reads a runtime's properties. ArchUnit cannot see the operands of a comparison, so this reads the sources. */
+    @Test
+    void nobodyAsksWhichRuntimeThisIs() throws IOException {
+        String names = "\"(" + String.join("|", Runtimes.names()) + ")\"";
+        Pattern comparison = Pattern.compile(String.join(
+                "|",
+                "([=!]=|equals\\()\\s*Runtimes\\.",
+                "Runtimes\\.\\w+\\([^()]*\\)\\s*([=!]=|\\.equals)",
+                "[rR]untime(\\(\\))?\\s*([=!]=|(\\.name\\(\\))?\\s*\\.equals\\(" + names + ")",
+                "(switch |equals)\\([\\w.()]*[rR]untime(\\(\\))?\\.name\\(\\)"));
+        for (String module : List.of("core", "cli", "junit", "testkit")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    assertFalse(comparison.matcher(Files.readString(file)).find(), file + " compares runtimes");
+                }
+            }
+        }
     }
 
     /** Central code reads a fault's declaration. */

@@ -7,7 +7,6 @@ import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.campaign.Campaign;
@@ -126,7 +125,7 @@ final class CampaignCommand implements Callable<Integer> {
         }
         CommandSpec run = Objects.requireNonNull(command.parent().subcommands().get("run")).getCommandSpec();
         Campaign campaign = new Campaign(sources, seeds, directory)
-                .jobs(jobs.count(runtime.kind()))
+                .jobs(jobs.count(runtime.orDefault()))
                 .budget(budget)
                 .shard(shard)
                 .baseline(baseline.read())
@@ -138,9 +137,7 @@ final class CampaignCommand implements Callable<Integer> {
 
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
-            if (runtime.kind() == RunSettings.RuntimeKind.SIMULATION) {
-                SimulatedRun.prepare(console);
-            }
+            runtime.orDefault().prepare(console);
             CampaignReport report = campaign.run(
                     new TrialRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));

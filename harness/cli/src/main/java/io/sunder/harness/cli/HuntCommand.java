@@ -12,8 +12,8 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Privileges;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -165,9 +165,7 @@ final class HuntCommand implements Callable<Integer> {
                     .runtime()
                     .map(chosen -> settings(chosen, base))
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
-            if (settings.runtime() == RuntimeKind.SIMULATION) {
-                SimulatedRun.prepare(console);
-            }
+            settings.runtime().prepare(console);
             if (budget.compareTo(LONG_BUDGET) < 0) {
                 SimulatedRun.expectFew();
             }
@@ -185,7 +183,7 @@ final class HuntCommand implements Callable<Integer> {
         return read;
     }
 
-    private HuntSettings settings(RuntimeKind chosen, Optional<Scenario> base) {
+    private HuntSettings settings(ClusterRuntime chosen, Optional<Scenario> base) {
         // Concurrent runs of an application would compete for its ports and its database.
         boolean application = base.filter(kept -> kept.instances() > 0).isPresent();
         return new HuntSettings(

@@ -16,7 +16,6 @@ import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.crash.CrashSweep;
@@ -228,7 +227,7 @@ final class ReplayCommand implements Callable<Integer> {
     /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
     private Trial trial(SavedRun saved, int number) {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
-        boolean variesSeed = saved.runtime() == RuntimeKind.SIMULATION
+        boolean variesSeed = saved.runtime().replaysExactly()
                 && saved.exactScenario().isEmpty();
         Trial trial = saved.trial(
                 variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
@@ -300,9 +299,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
             saved.omittedFaults()
                     .forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
-            if (saved.runtime() == RuntimeKind.SIMULATION) {
-                SimulatedRun.prepare(console);
-            }
+            saved.runtime().prepare(console);
         }
     }
 }

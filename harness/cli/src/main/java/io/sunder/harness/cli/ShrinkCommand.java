@@ -10,8 +10,7 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
-import io.sunder.harness.run.SimulatedRun;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.search.shrink.ShrinkDirectory;
 import io.sunder.harness.search.shrink.ShrinkListener;
 import io.sunder.harness.search.shrink.ShrinkReport;
@@ -96,14 +95,14 @@ final class ShrinkCommand implements Callable<Integer> {
             options.prepare(task.run(), console);
             TrialRunner runner = new TrialRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
-            Optional<ShrinkTask> simulated = task.run().runtime() != RuntimeKind.SIMULATION
+            Optional<ShrinkTask> simulated = !task.run().runtime().replaysExactly()
                             && options.runtime.choice().runtime().isEmpty()
                             && (fresh.enabled || !task.hasStartedIn(directory))
                     ? task.inSimulation()
                     : Optional.empty();
             if (simulated.isPresent()) {
                 console.print("          in simulation first; with --runtime, the search stays on real nodes");
-                SimulatedRun.prepare(console);
+                simulated.get().run().runtime().prepare(console);
                 console.progress("running the first trial");
                 ShrinkReport report =
                         simulated.get().shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
@@ -190,7 +189,7 @@ final class ShrinkCommand implements Callable<Integer> {
             throw new UsageException(saved.directory() + " is "
                     + saved.outcome().json() + ": there is no violation, loss or duplicate to reproduce");
         }
-        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, SimulatedRun.parallelism());
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, WorkerTuning.parallelism());
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {

@@ -67,9 +67,10 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (options.runtime.kind() == RunSettings.RuntimeKind.SIMULATION) {
+        if (options.runtime.orDefault().runsInWorker()) {
             throw new UsageException(
-                    "'sunder up' cannot use --runtime simulation, because your programs cannot connect to"
+                    "'sunder up' cannot use --runtime " + options.runtime.orDefault().name()
+                            + ", because your programs cannot connect to"
                             + " a simulated cluster; use --runtime process or docker");
         }
         ParseResult parsed = command.root().commandLine().getParseResult();

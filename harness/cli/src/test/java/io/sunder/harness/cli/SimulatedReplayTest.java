@@ -8,7 +8,7 @@ import io.sunder.harness.ReportFile;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.simulation.ReplayComparison;
 import io.sunder.harness.runtime.simulation.SimulationRecord;
 import io.sunder.harness.runtime.simulation.WorkerMessage.SimulationTotals;
@@ -110,7 +110,7 @@ class SimulatedReplayTest {
     @Test
     void onlyTheUnchangedScenarioFileInSimulationIsExact() {
         assertThat(open().exactScenario()).contains(ScenarioFile.parse("s", SCENARIO));
-        assertThat(open().on(RuntimeKind.PROCESS).exactScenario()).isEmpty();
+        assertThat(open().on(Runtimes.named("process")).exactScenario()).isEmpty();
         assertThat(open().withProperties(Map.of("num.io.threads", "3")).exactScenario())
                 .isEmpty();
     }
@@ -194,15 +194,15 @@ class SimulatedReplayTest {
     @Test
     void theReportSaysWhetherRealNodesHaveConfirmedTheFinding() throws IOException {
         open().recordConfirmation(LOST, new Proportion(1, 1));
-        open().on(RuntimeKind.PROCESS)
+        open().on(Runtimes.named("process"))
                 .withProperties(Map.of("num.io.threads", "3"))
                 .recordConfirmation(LOST, new Proportion(1, 1));
         assertThat(report()).contains("seed 7, trace hash aaaa, network latency 1.5 ms", "not yet tried on real nodes");
 
-        open().on(RuntimeKind.PROCESS).recordConfirmation(LOST, new Proportion(0, 2));
+        open().on(Runtimes.named("process")).recordConfirmation(LOST, new Proportion(0, 2));
         assertThat(report()).contains("not confirmed on processes: shown in 0 of 2");
 
-        open().on(RuntimeKind.PROCESS).recordConfirmation(LOST, new Proportion(1, 3));
+        open().on(Runtimes.named("process")).recordConfirmation(LOST, new Proportion(1, 3));
         assertThat(report()).contains("confirmed on processes in 1 of 5").doesNotContain("not confirmed");
     }
 }

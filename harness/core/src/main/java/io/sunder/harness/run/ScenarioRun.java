@@ -64,10 +64,10 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
      * @throws StoppedException if a stop was requested before the workload started
      */
     public CheckedHistory execute(RunListener listener) throws InterruptedException {
-        boolean simulated = run.settings().isSimulated();
-        run.directory().showLive(List.of(simulated ? "simulating" : "starting the cluster"));
+        boolean inWorker = run.settings().runtime().runsInWorker();
+        run.directory().showLive(List.of(inWorker ? "simulating" : "starting the cluster"));
         try {
-            if (simulated) {
+            if (inWorker) {
                 SimulatedRun.record(run, written);
             } else {
                 record(listener);

@@ -7,15 +7,14 @@ import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.runtime.simulation.SimulatedApplication;
 import io.sunder.harness.runtime.simulation.SimulationRecord;
@@ -29,7 +28,6 @@ import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.workload.Workload;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,39 +43,13 @@ public final class SimulatedRun {
     /** Covers the phases of a run that the scenario's limits do not: each has a timeout far below this. */
     private static final Duration TIME_LIMIT_MARGIN = Duration.ofHours(1);
 
-    private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
-
-    /** The memory of this JVM, with the launcher's heap of 512 MB. */
-    private static final long OWN_MEMORY_BYTES = 700_000_000L;
-
     private static volatile WorkerTuning tuning = WorkerTuning.MANY_SIMULATIONS;
 
     private SimulatedRun() {}
 
-    /**
-     * Prepares the simulator, so that a command with many runs fails once if that is impossible.
-     *
-     * @throws ClusterException if there is no suitable JDK, or the cache cannot be written
-     */
-    public static void prepare(Console console) {
-        WorkerInstallation.get(console::progress);
-    }
-
     /** Announces that this JVM ends after a few simulations, so that workers trade their speed for a faster start. */
     public static void expectFew() {
         tuning = WorkerTuning.FEW_SIMULATIONS;
-    }
-
-    /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
-    public static int parallelism() {
-        int cores = Runtime.getRuntime().availableProcessors();
-        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
-                ? parallelism(cores, system.getTotalMemorySize())
-                : cores;
-    }
-
-    static int parallelism(int cores, long memoryBytes) {
-        return (int) Math.max(1, Math.min(cores, (memoryBytes - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES));
     }
 
     /** Throws a {@link ScenarioException} that names everything besides faults which the simulator cannot run. */

@@ -4,10 +4,11 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.ScheduleEnd;
 import io.sunder.harness.run.plan.Interruption;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.simulation.WorkerLoop;
 import io.sunder.harness.runtime.simulation.WorkerMessage;
 import io.sunder.harness.runtime.simulation.WorkerRequest;
@@ -36,7 +37,8 @@ public final class SimulationMain {
                 WorkerLoop.RUN_DIRECTORY,
                 new LinkEngine.Embedded(),
                 Duration.ofMillis(request.readyTimeoutMillis()),
-                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+                Runtimes.forExactReplay(),
+                ImageSettings.none());
         Consumer<String> progress = text -> messages.accept(new WorkerMessage(WorkerMessage.Kind.PROGRESS, text));
         Console console = new Console(out, false, false, Integer.MAX_VALUE)
                 .withoutLiveStatus()

@@ -16,6 +16,7 @@ import io.sunder.harness.run.plan.MetadataLevel;
 import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.TopicRules;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
@@ -36,10 +37,10 @@ public final class Validation {
      */
     public static void require(RunSettings settings) {
         Scenario scenario = settings.scenario();
-        RunSettings.RuntimeKind runtime = settings.containers().runtime();
-        settings.engine().requireFits(runtime);
+        ClusterRuntime runtime = settings.runtime();
+        runtime.requireFits(settings.engine());
         settings.requireKnownProperties();
-        if (settings.isSimulated()) {
+        if (runtime.runsInWorker()) {
             SimulatedRun.requireSupported(settings);
         }
         require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));

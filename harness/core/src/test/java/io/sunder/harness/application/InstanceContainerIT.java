@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
-import io.sunder.harness.runtime.container.ImageSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,9 +7,10 @@ import io.sunder.harness.RunResult;
 import io.sunder.harness.ScenarioRunner;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Interruption;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -59,7 +60,8 @@ class LogDirectoriesIT {
                 store,
                 new LinkEngine.Auto(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
-                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+                Runtimes.named("simulation"),
+                ImageSettings.none());
         return new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system())
                 .execute(Instant.now());
     }

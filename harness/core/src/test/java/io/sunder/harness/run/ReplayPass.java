@@ -2,13 +2,12 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.process.ResidentMemory;
 import io.sunder.harness.runtime.simulation.SimulationWorker;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -52,7 +51,8 @@ public final class ReplayPass {
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
-                new Containers(RuntimeKind.SIMULATION, ImageSettings.none()),
+                Runtimes.named("simulation"),
+                ImageSettings.none(),
                 jvmOptions,
                 new SimulationOptions(level, OptionalInt.empty(), FollowUp.NONE));
         RunDirectory directory = RunDirectory.create(store, settings.scenario().name(), Instant.now());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.run.phase.TopicSetup;
-import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -123,16 +123,16 @@ public class ValidationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            PROCESS    | faults: [{at: 1s, power-loss: 1}]               | (power-loss) needs a simulation
-            PROCESS    | faults: [{at: 1s, remote-store-error: 1}]       | needs a tiered topic
-            DOCKER     | nemesis: {kinds: [threads]}                     | its nemesis 'threads' needs a simulation
-            SIMULATION | faults: [{at: 1s, run: a, heal: b, witness: c}] | use --runtime process or docker
+            process    | faults: [{at: 1s, power-loss: 1}]               | (power-loss) needs a simulation
+            process    | faults: [{at: 1s, remote-store-error: 1}]       | needs a tiered topic
+            docker     | nemesis: {kinds: [threads]}                     | its nemesis 'threads' needs a simulation
+            simulation | faults: [{at: 1s, run: a, heal: b, witness: c}] | use --runtime process or docker
             """)
     void aMissingRuntimeOrRemoteStoreIsNamedAndCannotBeAdapted(
-            RunSettings.RuntimeKind runtime, String rest, String message) {
+            String runtime, String rest, String message) {
         Scenario scenario = scenario("kafka", rest);
         assertThatThrownBy(
-                        () -> Validation.require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities())))
+                        () -> Validation.require(scenario, ScenarioCapabilities.of(scenario, Runtimes.named(runtime).capabilities())))
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("--adapt");
         assertEquals(scenario, Adaptation.of(scenario, note -> {}));

@@ -25,11 +25,11 @@ final class ClassCluster implements AutoCloseable {
     /** Starts the cluster, and creates its topics. */
     ClassCluster(SunderTest annotation, RunSettings settings) throws InterruptedException {
         Scenario scenario = settings.scenario();
-        if (settings.isSimulated()
+        if (settings.runtime().runsInWorker()
                 || !scenario.workload().kind().coordinatorTopics().isEmpty()) {
             throw new ExtensionConfigurationException("the tests of " + scenario.name()
                     + " cannot share a cluster, because "
-                    + (settings.isSimulated()
+                    + (settings.runtime().runsInWorker()
                             ? "it is simulated"
                             : "the workload " + scenario.workload().kind().name() + " needs empty topics")
                     + "; use Cluster only in test methods, @BeforeEach and @AfterEach");

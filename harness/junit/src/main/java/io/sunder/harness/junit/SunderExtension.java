@@ -130,7 +130,7 @@ final class SunderExtension
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
         RunSettings settings =
                 TestSettings.of(annotation, test, context.getUniqueId(), context::getConfigurationParameter);
-        if (settings.isSimulated()) {
+        if (settings.runtime().runsInWorker()) {
             requireNoLiveParameters(test, context.getRequiredTestMethod());
             return TestRun.simulate(settings);
         }

@@ -169,7 +169,7 @@ final class TestRun implements RunListener, AutoCloseable {
 
     /** Like {@link #live}, but also succeeds after the run has ended. */
     LiveRun liveOrEnded() {
-        if (settings.isSimulated()) {
+        if (settings.runtime().runsInWorker()) {
             throw new IllegalStateException("in simulation, the run ends before the test starts, and only run.history()"
                     + " and run.directory() are available; write the faults into the scenario, or use another runtime");
         }

@@ -1,10 +1,10 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -63,13 +63,11 @@ final class TestSettings {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));
         }
         RuntimeChoice choice = new RuntimeChoice(
-                Optional.of(RuntimeKind.of(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
+                Optional.of(Runtimes.named(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
                 images,
                 Optional.empty());
-        if (choice.runtime()
-                        .filter(kind -> kind != RuntimeKind.PROCESS && kind != RuntimeKind.SIMULATION)
-                        .isPresent()
+        if (choice.orDefault().mayUseImages()
                 && TestSettings.class.getResource("/org/testcontainers/DockerClientFactory.class") == null) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
                     + " runs in containers; add org.testcontainers:testcontainers 2 to the test dependencies");

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.workloads.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -89,14 +90,14 @@ class TestSettingsTest {
 
     @Test
     void theAnnotationOrAParameterSelectsTheRuntime() {
-        assertEquals(RuntimeKind.PROCESS, runtime(Plain.class, Map.of()));
-        assertEquals(RuntimeKind.AUTO, runtime(Auto.class, Map.of()));
-        assertEquals(RuntimeKind.DOCKER, runtime(Auto.class, Map.of("sunder.runtime", "docker")));
+        assertEquals(Runtimes.named("process"), runtime(Plain.class, Map.of()));
+        assertEquals(Runtimes.named("auto"), runtime(Auto.class, Map.of()));
+        assertEquals(Runtimes.named("docker"), runtime(Auto.class, Map.of("sunder.runtime", "docker")));
         assertThrows(IllegalArgumentException.class, () -> runtime(Plain.class, Map.of("sunder.runtime", "podman")));
     }
 
-    private static RuntimeKind runtime(Class<?> test, Map<String, String> parameters) {
-        return of(test, PLAIN, parameters).containers().runtime();
+    private static ClusterRuntime runtime(Class<?> test, Map<String, String> parameters) {
+        return of(test, PLAIN, parameters).runtime();
     }
 
     @Test

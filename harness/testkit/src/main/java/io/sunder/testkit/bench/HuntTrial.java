@@ -4,7 +4,7 @@ import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.DirectoryTree;
-import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.hunt.Hunt;
@@ -81,7 +81,7 @@ final class HuntTrial {
                 true,
                 directory,
                 Optional.empty(),
-                RunSettings.RuntimeKind.SIMULATION);
+                Runtimes.forExactReplay());
     }
 
     /** Gives each defect its own episodes. Otherwise one lucky or expensive episode would decide every row. */

@@ -10,9 +10,9 @@ import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.DirectoryTree;
-import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.process.ResidentMemory;
 import io.sunder.harness.runtime.simulation.SimulationWorker;
 import io.sunder.harness.runtime.simulation.WorkerInstallation;
@@ -126,17 +126,19 @@ public final class SimulationBench implements Callable<Integer> {
     private void measure(JvmTarget jvmTarget, Path directory, OngoingRuns runs)
             throws IOException, InterruptedException {
         SearchCost preparation = preparation(jvmTarget, directory.resolve("cache"));
-        SearchCost processes = episodes(RuntimeKind.PROCESS, 0, directory, runs);
+        ClusterRuntime process = Runtimes.named("process");
+        ClusterRuntime simulation = Runtimes.named("simulation");
+        SearchCost processes = episodes(process, 0, directory, runs);
         RuntimeCosts early = new RuntimeCosts(
-                processes, episodes(RuntimeKind.SIMULATION, memoryEpisodes, directory, runs), episodes);
-        RuntimeCosts late = new RuntimeCosts(processes, episodes(RuntimeKind.SIMULATION, 0, directory, runs), episodes);
+                processes, episodes(simulation, memoryEpisodes, directory, runs), episodes);
+        RuntimeCosts late = new RuntimeCosts(processes, episodes(simulation, 0, directory, runs), episodes);
         SimulationWorker.stopIdle();
         System.out.println(RuntimeCosts.HEADER);
         System.out.println(early.cpuRow("CPU seconds per episode, early"));
         System.out.println(late.cpuRow("CPU seconds per episode, late"));
         System.out.println(late.wallRow("elapsed per episode, late"));
         RuntimeCosts first = new RuntimeCosts(
-                firstRun(RuntimeKind.PROCESS, directory), firstRun(RuntimeKind.SIMULATION, directory), 1);
+                firstRun(process, directory), firstRun(simulation, directory), 1);
         System.out.println(first.cpuRow("CPU seconds of a first run"));
         System.out.println(first.wallRow("elapsed seconds of a first run"));
         System.out.printf(
@@ -157,9 +159,9 @@ public final class SimulationBench implements Callable<Integer> {
     }
 
     /** Returns the cost of the measured episodes, and continues after them up to the episode {@code last}. */
-    private SearchCost episodes(RuntimeKind runtime, int last, Path directory, OngoingRuns runs)
+    private SearchCost episodes(ClusterRuntime runtime, int last, Path directory, OngoingRuns runs)
             throws InterruptedException {
-        String name = YamlValue.keyword(runtime);
+        String name = runtime.name();
         try (EpisodeSeries series = new EpisodeSeries(target, seed, runtime, directory.resolve(name), runs)) {
             System.out.println(name + ": warm-up " + run(series, warmUp, runs));
             Supplier<SearchCost> meter = SearchCost.meter();
@@ -207,7 +209,7 @@ public final class SimulationBench implements Callable<Integer> {
     }
 
     /** Runs {@code sunder run} with the options of this JVM, except for those that the launcher adds for a hunt. */
-    private SearchCost firstRun(RuntimeKind runtime, Path directory) throws IOException, InterruptedException {
+    private SearchCost firstRun(ClusterRuntime runtime, Path directory) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -215,7 +217,7 @@ public final class SimulationBench implements Callable<Integer> {
                         !option.startsWith("-XX:TieredStopAtLevel") && !option.startsWith("-Dsunder.terminal"))
                 .forEach(command::add);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-        command.addAll(List.of("run", scenario, "--target", target, "--runtime", YamlValue.keyword(runtime)));
+        command.addAll(List.of("run", scenario, "--target", target, "--runtime", runtime.name()));
         command.addAll(List.of("--store", directory.resolve("store").toString()));
         Path log = directory.resolve("first-run.log");
         Supplier<SearchCost> meter = SearchCost.meter();

@@ -6,7 +6,8 @@ import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.testkit.corpus.Corpus;
@@ -69,7 +70,7 @@ final class CorpusCommands {
         private Selection selection = new Selection();
 
         @Mixin
-        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(SimulatedRun.parallelism());
+        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(WorkerTuning.parallelism());
 
         @Option(names = "--fresh", description = "Repeat the saved runs too, after a change of what a run records.")
         private boolean fresh;
@@ -80,7 +81,7 @@ final class CorpusCommands {
             List<TrialResult> results = new ArrayList<>();
             try (Console console = StandardOutput.console();
                     GracefulShutdown shutdown = new GracefulShutdown()) {
-                SimulatedRun.prepare(console);
+                Runtimes.forExactReplay().prepare(console);
                 selection.corpus().save(cases, fresh, jobs.count(), shutdown.runs(), (trial, result) -> {
                     results.add(result);
                     console.print(describe(result));

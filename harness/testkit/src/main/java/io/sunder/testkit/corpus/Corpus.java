@@ -37,13 +37,13 @@ public final class Corpus {
      */
     public void save(List<CorpusCase> cases, boolean fresh, int jobs, OngoingRuns runs, TrialListener listener)
             throws InterruptedException {
-        Map<Boolean, List<Trial>> bySimulated = cases.stream()
+        Map<Boolean, List<Trial>> byParallel = cases.stream()
                 .map(one -> one.trial(directory))
                 .filter(trial -> fresh || !isSaved(trial))
-                .collect(Collectors.partitioningBy(trial -> trial.settings().isSimulated()));
+                .collect(Collectors.partitioningBy(trial -> trial.settings().runtime().parallelism().isPresent()));
         TrialRunner runner = new TrialRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
-        runner.runAll(Objects.requireNonNull(bySimulated.get(true)), jobs, listener);
-        runner.runAll(Objects.requireNonNull(bySimulated.get(false)), 1, listener);
+        runner.runAll(Objects.requireNonNull(byParallel.get(true)), jobs, listener);
+        runner.runAll(Objects.requireNonNull(byParallel.get(false)), 1, listener);
     }
 
     private boolean isSaved(Trial trial) {

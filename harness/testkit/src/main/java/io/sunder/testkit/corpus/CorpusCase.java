@@ -1,11 +1,11 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -48,9 +48,9 @@ public record CorpusCase(String name, String text, Optional<String> defect) {
     }
 
     /** Returns the runtime of a scenario: a simulation, unless its client is a separate program. */
-    public static RuntimeKind runtimeOf(Scenario scenario) {
+    public static ClusterRuntime runtimeOf(Scenario scenario) {
         boolean builtInClient = scenario.workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
-        return builtInClient ? RuntimeKind.SIMULATION : RuntimeKind.PROCESS;
+        return builtInClient ? Runtimes.forExactReplay() : Runtimes.byDefault();
     }
 
     /** Returns the trial. Its text has no comments, so that it changes only if the run does. */
@@ -64,7 +64,8 @@ public record CorpusCase(String name, String text, Optional<String> defect) {
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
-                new Containers(runtimeOf(scenario), ImageSettings.none()));
+                runtimeOf(scenario),
+                ImageSettings.none());
         return new Trial(new TrialKey(name, scenario.seed()), settings).withFollowUp(FollowUp.REPORT);
     }
 }

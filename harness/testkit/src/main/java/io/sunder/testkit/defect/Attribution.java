@@ -5,9 +5,10 @@ import io.sunder.harness.RunResult;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.search.trial.Trial;
@@ -77,7 +78,8 @@ public final class Attribution {
                 store,
                 new LinkEngine.Embedded(),
                 READY_TIMEOUT,
-                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()));
+                Runtimes.forExactReplay(),
+                ImageSettings.none());
         RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
         RunResult run = RunResult.of(directory, runs.simulate(settings, directory));
         return TrialResult.of(Trial.of(settings).key(), scenario.expected(), run)

@@ -4,10 +4,11 @@ import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.RunResult;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.simulation.WorkerProbe;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -99,7 +100,8 @@ final class ComparedEpisodes {
                 store,
                 new LinkEngine.Embedded(),
                 RunSettings.DEFAULT_READY_TIMEOUT,
-                new RunSettings.Containers(RunSettings.RuntimeKind.SIMULATION, ImageSettings.none()),
+                Runtimes.named("simulation"),
+                ImageSettings.none(),
                 jvmOptions,
                 SimulationOptions.DEFAULT);
     }

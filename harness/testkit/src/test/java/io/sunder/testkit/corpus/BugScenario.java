@@ -1,6 +1,5 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -17,13 +16,13 @@ record BugScenario(Scenario scenario, ReproducedBug bug) {
         });
     }
 
-    boolean isSimulated() {
-        return CorpusCase.runtimeOf(scenario) == RuntimeKind.SIMULATION;
+    boolean replaysExactly() {
+        return CorpusCase.runtimeOf(scenario).replaysExactly();
     }
 
     /** Returns the arguments of {@code sunder} that the docs give for this scenario. */
     String command() {
-        return "run " + scenario.name() + (isSimulated() ? " --runtime simulation" : "");
+        return "run " + scenario.name() + (replaysExactly() ? " --runtime simulation" : "");
     }
 
     @Override

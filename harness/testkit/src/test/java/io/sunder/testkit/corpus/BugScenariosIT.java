@@ -31,11 +31,11 @@ class BugScenariosIT {
     private Path store;
 
     static Stream<BugScenario> simulated() {
-        return BugScenario.all().filter(BugScenario::isSimulated);
+        return BugScenario.all().filter(BugScenario::replaysExactly);
     }
 
     static Stream<BugScenario> onProcesses() {
-        return BugScenario.all().filter(one -> !one.isSimulated());
+        return BugScenario.all().filter(one -> !one.replaysExactly());
     }
 
     static Stream<BugScenario> withControl() {

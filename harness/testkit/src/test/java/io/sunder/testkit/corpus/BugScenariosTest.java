@@ -50,7 +50,7 @@ class BugScenariosTest {
     @ParameterizedTest
     @MethodSource(ALL)
     void theTestedReleaseIsAmongTheAffectedOnes(BugScenario one) {
-        String tested = one.isSimulated()
+        String tested = one.replaysExactly()
                 ? one.scenario().target()
                 : one.scenario().workload().get(Workload.CLIENT);
 

@@ -28,7 +28,7 @@ public final class DebugOptions {
 
     /** Returns the settings with these options, or throws a usage error if they are invalid or need a simulation. */
     public RunSettings applyTo(RunSettings settings) {
-        if (!settings.isSimulated() && (logLevel.isPresent() || debuggerPort.isPresent())) {
+        if (!settings.runtime().runsInWorker() && (logLevel.isPresent() || debuggerPort.isPresent())) {
             throw new UsageException(
                     (logLevel.isPresent() ? "--log-level" : "--debugger") + " needs --runtime simulation");
         }

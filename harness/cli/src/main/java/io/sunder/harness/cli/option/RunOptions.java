@@ -30,7 +30,7 @@ public final class RunOptions {
     public RunSettings settings(Scenario scenario, String text) {
         return UsageException.wrapInvalid(() -> {
             RunSettings settings = runtime.settings(scenario, text, store.directory);
-            settings.engine().requireFits(settings.containers().runtime());
+            settings.runtime().requireFits(settings.engine());
             settings.cluster();
             return settings;
         });

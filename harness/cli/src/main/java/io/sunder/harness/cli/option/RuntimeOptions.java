@@ -1,11 +1,11 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.cli.option.Converters.NameValue;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.RuntimeChoice;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.trial.UsageException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class RuntimeOptions {
                     + " Docker is reachable and has the images, otherwise processes), or simulation (one JVM in virtual"
                     + " time, which a seed replays exactly; needs a JDK 25). Default: process; for hunt, simulation if it is"
                     + " possible; for replay and shrink, as in the run.")
-    private Optional<RuntimeKind> runtime = Optional.empty();
+    private Optional<ClusterRuntime> runtime = Optional.empty();
 
     @Option(
             names = "--toxiproxy",
@@ -54,12 +54,12 @@ public final class RuntimeOptions {
     public RuntimeChoice choice() {
         Map<String, String> named = NameValue.map(images);
         var unused = UsageException.wrapInvalid(() -> ImageSettings.of(named, Map.of(), Map.of()));
-        engine.ifPresent(chosen -> runtime.ifPresent(chosen::requireFits));
+        runtime.ifPresent(chosen -> engine.ifPresent(chosen::requireFits));
         return new RuntimeChoice(runtime, engine, named, readyTimeout);
     }
 
-    public RuntimeKind kind() {
-        return choice().kind();
+    public ClusterRuntime orDefault() {
+        return choice().orDefault();
     }
 
     public RunSettings settings(Scenario scenario, String text, Path store) {

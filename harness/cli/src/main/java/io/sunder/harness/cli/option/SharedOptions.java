@@ -2,8 +2,7 @@ package io.sunder.harness.cli.option;
 
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.diagnosis.baseline.BaselineFile;
-import io.sunder.harness.run.SimulatedRun;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.search.trial.Reference;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.Claim;
@@ -41,8 +40,8 @@ public final class SharedOptions {
         }
 
         /** Like {@link #count()}, but the default depends on the runtime. */
-        public int count(RuntimeKind runtime) {
-            return runtime == RuntimeKind.SIMULATION ? countOr(SimulatedRun.parallelism()) : count();
+        public int count(ClusterRuntime runtime) {
+            return countOr(runtime.parallelism().orElse(count));
         }
 
         /** Like {@link #count()}, but with another default. */

@@ -2,7 +2,7 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.AnomalyNames;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.search.trial.DefectCatalogue;
@@ -114,8 +114,7 @@ public final class CompletionCommand implements Runnable {
                         .toList();
             case "ANOMALY", "ANOMALY[:I]" -> AnomalyNames.all();
             case "TARGET" -> List.of("kafka", BuiltInBroker.NAME);
-            case "RUNTIME" ->
-                Arrays.stream(RuntimeKind.values()).map(YamlValue::keyword).toList();
+            case "RUNTIME" -> Runtimes.names();
             case "SUBJECT" ->
                 Arrays.stream(ListCommand.Subject.values())
                         .map(YamlValue::keyword)

@@ -2,10 +2,10 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
-import io.sunder.harness.runtime.container.ImageSettings;
 import io.sunder.harness.runtime.container.Images;
 import io.sunder.histories.history.IoReason;
 import io.sunder.simulator.SimulatorJdk;

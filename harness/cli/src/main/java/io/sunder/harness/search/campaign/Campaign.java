@@ -2,8 +2,8 @@ package io.sunder.harness.search.campaign;
 
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.yaml.ScenarioException;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.summary.CampaignPlan;
 import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;

@@ -6,7 +6,6 @@ import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.Containers;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -73,7 +72,7 @@ final class CampaignSources {
         Map<String, String> settings = new LinkedHashMap<>();
         byName.forEach((name, source) -> settings.put(
                 name,
-                SettingsFile.describe(source.settings.scenario(), source.settings.containers(), source.text)
+                SettingsFile.describe(source.settings.scenario(), source.settings.runtime(), source.settings.images(), source.text)
                         + reference.map(other -> ", " + other.describe()).orElse("")));
         return settings;
     }
@@ -83,10 +82,9 @@ final class CampaignSources {
         RunSettings settings = Objects.requireNonNull(byName.get(scenario)).settings;
         List<String> programs =
                 new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
-        Containers containers = settings.containers();
         boolean isRelease = Target.parse(settings.scenario().target()) instanceof ApacheKafka.Release
-                && containers.images().kafka().isEmpty();
-        if (containers.runtime().mayUseContainers() && !isRelease) {
+                && settings.images().kafka().isEmpty();
+        if (settings.runtime().mayUseImages() && !isRelease) {
             programs.add("the nodes' image");
         }
         return programs;
@@ -129,7 +127,7 @@ final class CampaignSources {
         RunSettings settings = configurer.settings(location, text, store);
         settings.requireKnownProperties();
         reference.ifPresent(other -> other.requireOtherThan(settings));
-        if (settings.isSimulated() || settings.scenario().instances() > 0) {
+        if (settings.runtime().runsInWorker() || settings.scenario().instances() > 0) {
             Validation.require(settings);
         }
         String name = settings.scenario().name();

@@ -6,8 +6,8 @@ import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.search.trial.TestedBuild;
@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,20 +41,18 @@ final class SettingsFile {
     }
 
     /** Describes the settings of a scenario in one line. Runs with equal lines differ only in their seeds. */
-    static String describe(Scenario scenario, Containers containers, String text) {
+    static String describe(Scenario scenario, ClusterRuntime runtime, ImageSettings images, String text) {
         // The checksum of a file that contains a secret would confirm a guess at the secret.
         boolean hasSecrets = !scenario.withoutSecrets().equals(scenario);
         CRC32 checksum = new CRC32();
         checksum.update((hasSecrets ? ScenarioWriter.portableText(scenario.withSeed(0)) : text)
                 .getBytes(StandardCharsets.UTF_8));
         Scenario.ClusterSettings cluster = scenario.cluster();
-        RuntimeKind runtime = containers.runtime();
-
         StringJoiner parts =
                 new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
         parts.add("build " + TestedBuild.of(scenario).checksum());
-        parts.add("runtime " + runtime.name().toLowerCase(Locale.ROOT)
-                        + (runtime.mayUseContainers() ? " with " + containers.images() : ""))
+        parts.add("runtime " + runtime.name()
+                        + (runtime.mayUseImages() ? " with " + images : ""))
                 .add("brokers " + cluster.brokers())
                 .add("controllers " + cluster.controllers());
         new TreeMap<>(SecretSettings.masked(cluster.properties()))

@@ -3,17 +3,17 @@ package io.sunder.harness.search.crash;
 import io.sunder.harness.ReportFile;
 import io.sunder.harness.application.CrashPoint;
 import io.sunder.harness.application.CrashPointLog;
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.CrashPointSummary;
 import io.sunder.harness.report.CrashPointSummary.Step;
 import io.sunder.harness.report.CrashPointSummary.Window;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.runtime.simulation.SimulatedApplication;
 import io.sunder.harness.runtime.simulation.SimulationRecord;
+import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.search.trial.DirectoryLock;
@@ -83,14 +83,14 @@ public final class CrashSweep {
         }
         this.directory = run.directory().resolve(CrashPointSummary.DIRECTORY);
         if (run.modified()
-                || (run.runtime() == RuntimeKind.SIMULATION && run.simulated().isEmpty())) {
+                || (run.runtime().replaysExactly() && run.simulated().isEmpty())) {
             throw new UsageException(
                     "the points belong to the run as it was; for another property, or for a simulation, run the scenario again");
         }
         this.trials = new CrashTrials(
                 run,
                 new RunStore(directory).root(),
-                run.runtime() == RuntimeKind.SIMULATION ? " " + unchangedBuild(run, application) : "");
+                run.runtime().replaysExactly() ? " " + unchangedBuild(run, application) : "");
         List<CrashPoint> recorded = pointsOf(RunDirectory.of(run.directory()));
         long lastMillis = scenario.limits().time().minus(CrashTrials.LEAD).toMillis();
         this.sequence = new PointSequence(
@@ -216,9 +216,7 @@ public final class CrashSweep {
         boolean fixed = application.bootstrap().isPresent()
                 || application.services().stream()
                         .anyMatch(one -> one.address().isPresent() || one.port().isPresent());
-        return trials.isSimulated()
-                ? SimulatedRun.parallelism()
-                : fixed ? 1 : Math.max(1, SimulatedRun.parallelism() / 2);
+        return run.runtime().parallelism().orElse(fixed ? 1 : Math.max(1, WorkerTuning.parallelism() / 2));
     }
 
     /** The details of the returned result are the application's stack frame. */
@@ -230,7 +228,7 @@ public final class CrashSweep {
                 .flatMap(trial -> pointsOf(trial).stream())
                 .filter(one -> one.number() == point.number() && one.hash() == point.hash())
                 .findFirst();
-        if (trials.isSimulated() && reached.isEmpty()) {
+        if (trials.isExact() && reached.isEmpty()) {
             String problem = "the run diverged before the crash, and ended "
                     + result.status().json();
             return TrialResult.of(result.key(), Status.UNKNOWN, Status.VALID, Map.of(), problem)
@@ -327,7 +325,7 @@ public final class CrashSweep {
                 window.stream().filter(results::containsKey).findFirst().orElseThrow();
         details.add("for example, " + resultOf(tried).message());
         details.add("run: " + shown(resultOf(tried).runPath()));
-        if (trials.isSimulated()) {
+        if (!run.runtime().hasRealNodes()) {
             details.add(confirm(window, scenario, runner, console));
         } else {
             write(scenario, trials, tried);
@@ -341,7 +339,7 @@ public final class CrashSweep {
     /** A trigger sees only requests. If the window has none, the response before it is closest. */
     private String confirm(List<CrashPoint> window, Path scenario, TrialRunner runner, Console console)
             throws InterruptedException {
-        CrashTrials real = trials.onProcesses();
+        CrashTrials real = trials.forConfirmation();
         List<CrashPoint> earlier = new ArrayList<>(sequence.around(window.get(0), window.get(0), CYCLE_MARGIN));
         earlier.removeIf(point -> point.number() >= window.get(0).number());
         Collections.reverse(earlier);
@@ -384,17 +382,17 @@ public final class CrashSweep {
                     + sequence.all().size() + " points");
         }
         lines.add("only the batches and the timing of this run; a fault 'pause' adds a backlog"
-                + (trials.isSimulated() ? ", and 'stall-threads' a slow thread" : ""));
+                + (run.runtime().has(Capability.SIMULATED_MACHINES) ? ", and 'stall-threads' a slow thread" : ""));
         if (chosen.stream().noneMatch(point -> point.effect().endsWith("OffsetCommit"))) {
             lines.add("no commit of offsets, because the schedule had none");
         }
-        if (!trials.isSimulated()) {
+        if (!trials.isExact()) {
             lines.add(
                     "no request that was added to the application since this run; after a change, run the scenario again");
         }
         application.services().forEach(service -> lines.add("no crash of the service " + service.name()));
         lines.add(
-                trials.isSimulated()
+                trials.isExact()
                         ? "sockets, and files in SUNDER_DATA; not native or mapped writes, class initializers or a power loss"
                         : "only the requests "
                                 + chosen.stream()

@@ -10,9 +10,8 @@ import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.CrashFault;
 import io.sunder.harness.fault.node.KillFault;
-import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.link.trace.TraceRecorder;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.trial.SavedRun;
@@ -38,17 +37,18 @@ record CrashTrials(SavedRun run, Path store, String builds) {
     private static final String FAULT = "added-crash";
     private static final Duration DOWNTIME = Duration.ofSeconds(1);
 
-    boolean isSimulated() {
-        return run.runtime() == RuntimeKind.SIMULATION;
+    /** Returns whether a trial repeats the run up to its crash, so that a point is found by its number. */
+    boolean isExact() {
+        return run.runtime().replaysExactly();
     }
 
-    CrashTrials onProcesses() {
-        return new CrashTrials(run.on(RuntimeKind.PROCESS), store, builds);
+    CrashTrials forConfirmation() {
+        return new CrashTrials(run.on(Runtimes.forConfirmation()), store, builds);
     }
 
     /** Returns whether a crash can be placed at a point. Outside a simulation, that takes a request that triggers see. */
     boolean canTry(CrashPoint point) {
-        return isSimulated() || TraceRecorder.recordedApis().contains(point.effect());
+        return isExact() || TraceRecorder.recordedApis().contains(point.effect());
     }
 
     /** The crash may pre-empt a fault of the scenario on the same instance, so those become optional. */
@@ -60,7 +60,7 @@ record CrashTrials(SavedRun run, Path store, String builds) {
                     || spec.withInstancesOfEvent().selectors().stream().anyMatch(Selector::isInstance)));
         }
         int id = InstanceNames.id(point.instance());
-        if (isSimulated()) {
+        if (isExact()) {
             Duration at = Duration.ofMillis(point.millis()).minus(LEAD);
             faults.add(new FaultSpec(FAULT, at, DOWNTIME, new CrashFault(new InstanceSelector(id), point.number())));
         } else {
@@ -83,6 +83,6 @@ record CrashTrials(SavedRun run, Path store, String builds) {
     }
 
     TrialKey key(CrashPoint point) {
-        return new TrialKey(YamlValue.keyword(run.runtime()) + builds, point.number());
+        return new TrialKey(run.runtime().name() + builds, point.number());
     }
 }

@@ -2,7 +2,8 @@ package io.sunder.harness.search.hunt;
 
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.ScenarioException;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.search.campaign.ShardFile;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.simulator.SimulatorJdk;
@@ -14,28 +15,29 @@ public final class DefaultRuntime {
     private DefaultRuntime() {}
 
     /**
-     * Returns the settings for simulation if it is possible. Otherwise returns those for processes, and prints why, unless
+     * Returns the settings for simulation if it is possible. Otherwise returns those for the default runtime, and prints why, unless
      * the workload is an application, which is simulated only on request.
      *
      * @param settings returns the hunt's settings for a runtime
-     * @throws UsageException if the hunt cannot run on processes either
+     * @throws UsageException if the hunt cannot run there either
      */
-    public static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, Console console) {
+    public static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, Console console) {
         return choose(settings, SimulatorJdk.find().isPresent(), console);
     }
 
-    static HuntSettings choose(Function<RuntimeKind, HuntSettings> settings, boolean hasJdk, Console console) {
-        HuntSettings simulated = settings.apply(RuntimeKind.SIMULATION);
+    static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, boolean hasJdk, Console console) {
+        HuntSettings simulated = settings.apply(Runtimes.forExactReplay());
         if (simulated.base().filter(base -> base.instances() > 0).isPresent()) {
-            return settings.apply(RuntimeKind.PROCESS);
+            return settings.apply(Runtimes.byDefault());
         }
         Optional<String> obstacle = obstacle(simulated, hasJdk);
         if (obstacle.isEmpty()) {
             return simulated;
         }
-        HuntSettings real = settings.apply(RuntimeKind.PROCESS);
+        HuntSettings real = settings.apply(Runtimes.byDefault());
         var unused = Episodes.of(real);
-        console.result("note       hunting on processes, which is slower than simulation and does not replay exactly: "
+        console.result("note       hunting on " + real.runtime().nodes()
+                + ", which is slower than simulation and does not replay exactly: "
                 + obstacle.get());
         return real;
     }
@@ -43,7 +45,7 @@ public final class DefaultRuntime {
     private static Optional<String> obstacle(HuntSettings simulated, boolean hasJdk) {
         boolean resumesOnProcesses = ShardFile.read(simulated.directory())
                 .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
-                .filter(description -> !description.contains(HuntSettings.SIMULATED))
+                .filter(description -> !description.contains(simulated.describeRuntime()))
                 .isPresent();
         if (resumesOnProcesses) {
             return Optional.of("the hunt in " + simulated.directory() + " was started on processes");

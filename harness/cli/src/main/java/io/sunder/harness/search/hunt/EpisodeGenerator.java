@@ -1,5 +1,6 @@
 package io.sunder.harness.search.hunt;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.PossibleEffects;
@@ -17,7 +18,6 @@ import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.Validation;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.Limits;
@@ -87,13 +87,14 @@ final class EpisodeGenerator implements Episodes {
     /** Throws {@link UsageException} if a custom fault is invalid, or no episode can have the required features. */
     EpisodeGenerator(HuntSettings settings) {
         this.settings = settings;
-        sampler = new FeatureSampler(Target.parse(settings.target()), settings.isSimulated(), settings.features());
-        if (settings.isSimulated()) {
+        boolean simulatedMachines = settings.runtime().has(Capability.SIMULATED_MACHINES);
+        sampler = new FeatureSampler(Target.parse(settings.target()), simulatedMachines, settings.features());
+        if (simulatedMachines) {
             builtIn.addAll(FaultTemplates.SIMULATED);
         }
         builtIn.removeIf(template -> settings.features().excluded().contains(template.name()));
         // A simulation follows only its scenario. On processes, the executor ends the episode.
-        limits = settings.isSimulated()
+        limits = settings.runtime().runsInWorker()
                 ? limits(SIMULATED_RECOVERY).endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
                 : limits(RECOVERY);
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
@@ -122,7 +123,7 @@ final class EpisodeGenerator implements Episodes {
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
     private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
         Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
-        if (settings.isSimulated() || scenario.needsSimulation()) {
+        if (settings.runtime().runsInWorker() || scenario.needsSimulation()) {
             Validation.require(settings.episode(scenario, List.of()));
         }
     }
@@ -156,7 +157,7 @@ final class EpisodeGenerator implements Episodes {
 
     /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
     private FeatureSet drawFeatures(int episode, RandomDraws draws) {
-        if (settings.runtime() != RuntimeKind.PROCESS) {
+        if (!settings.runtime().reusesClusters()) {
             return firstComplete(() -> sampler.draw(draws));
         }
         int shards = settings.shard().map(WorkShard::count).orElse(1);
@@ -173,7 +174,7 @@ final class EpisodeGenerator implements Episodes {
                 .filter(this::isComplete)
                 .findFirst()
                 .orElseThrow(() -> new UsageException("no episode on " + settings.target()
-                        + (settings.isSimulated() ? " in simulation" : " on real nodes")
+                        + " " + settings.runtime().qualifier().orElse("on real nodes")
                         + " satisfies --with and --without; the target or the runtime may lack a feature, or two"
                         + " features may exclude each other"));
     }
@@ -307,8 +308,8 @@ final class EpisodeGenerator implements Episodes {
     @Override
     public Scenario scenario(EpisodePlan plan, String topic, long seed) {
         List<FaultSpec> faults = schedule(plan, topic);
-        // Episodes on processes share their cluster.
-        boolean electsPeriodically = settings.isSimulated()
+        // Episodes on real nodes may share their cluster.
+        boolean electsPeriodically = !settings.runtime().hasRealNodes()
                 && faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
         EpisodeBuilder episode = sampler.apply(plan.features(), topic);
         Scenario scenario = new Scenario(

@@ -5,7 +5,8 @@ import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.hunt.feature.FeatureChoice;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -37,14 +38,14 @@ public final class EpisodeSeries implements AutoCloseable {
      *
      * @param directory receives temporary files
      */
-    public EpisodeSeries(String target, long seed, RuntimeKind runtime, Path directory, OngoingRuns runs) {
+    public EpisodeSeries(String target, long seed, ClusterRuntime runtime, Path directory, OngoingRuns runs) {
         this.settings = settings(target, seed, runtime, directory);
-        this.plans = new EpisodeGenerator(settings(target, seed, RuntimeKind.PROCESS, directory));
+        this.plans = new EpisodeGenerator(settings(target, seed, Runtimes.named("process"), directory));
         this.scenarios = new EpisodeGenerator(settings);
-        this.executor = settings.isSimulated() ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs);
+        this.executor = runtime.reusesClusters() ? new ReusedClusterExecutor(runs) : new FreshClusterExecutor(runs);
     }
 
-    private static HuntSettings settings(String target, long seed, RuntimeKind runtime, Path directory) {
+    private static HuntSettings settings(String target, long seed, ClusterRuntime runtime, Path directory) {
         return new HuntSettings(
                 target,
                 List.of(),

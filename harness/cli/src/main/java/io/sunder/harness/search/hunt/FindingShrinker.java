@@ -85,7 +85,7 @@ final class FindingShrinker {
     private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {
         Path trials = finding.resolve("shrink");
         TimeBudget budget = new TimeBudget(limit);
-        return settings.isSimulated()
+        return settings.runtime().replaysExactly()
                 ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, budget, new ShrinkListener() {})
                 : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, budget, new ShrinkListener() {});
     }
@@ -96,7 +96,7 @@ final class FindingShrinker {
         if (shrunk.originalRate().trials() == 0) {
             return "the hunt ended before it could be rerun";
         }
-        if (settings.isSimulated()) {
+        if (settings.runtime().replaysExactly()) {
             return shrunk.rate().hits() == 0
                     ? "not reproduced in simulation"
                     : "shrunk to " + size + "; reproduced with --runtime simulation and seed " + smallest.seed();

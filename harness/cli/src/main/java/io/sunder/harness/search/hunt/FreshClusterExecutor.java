@@ -1,6 +1,7 @@
 package io.sunder.harness.search.hunt;
 
 import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.run.directory.NodesInMemory;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
@@ -35,7 +36,7 @@ final class FreshClusterExecutor implements EpisodeExecutor {
     public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
             throws InterruptedException {
         close();
-        if (episode.isSimulated()) {
+        if (episode.runtime().has(Capability.SIMULATED_MACHINES)) {
             nodes = NodesInMemory.create(directory);
         }
         CheckedHistory checked = runs.record(episode, directory);

@@ -12,7 +12,6 @@ import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.SimulationOptions;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.search.campaign.CampaignDirectory;
@@ -124,7 +123,7 @@ public final class Hunt implements AutoCloseable {
         directory.register(shardFile, "");
         directory.results().classify(settings.baseline());
 
-        coverage = settings.base().isPresent() || settings.runtime().mayUseContainers()
+        coverage = settings.base().isPresent() || settings.runtime().mayUseImages()
                 ? Optional.empty()
                 : Coverage.of(settings.target(), path);
 
@@ -180,14 +179,14 @@ public final class Hunt implements AutoCloseable {
         this.stopCondition = stopCondition;
         this.listener = listener;
         boolean fresh =
-                settings.runtime() != RuntimeKind.PROCESS || settings.base().isPresent();
+                !settings.runtime().reusesClusters() || settings.base().isPresent();
         return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 
     List<TrialResult> run(Supplier<EpisodeExecutor> executors) throws InterruptedException, IOException {
         console.print(
                 "hunt       " + settings.base().map(base -> base.name() + " ").orElse("") + "on " + settings.target()
-                        + (settings.isSimulated() ? " in simulation" : "") + " for "
+                        + settings.runtime().qualifier().map(" "::concat).orElse("") + " for "
                         + DurationText.format(settings.budget()) + ", in " + settings.directory());
         saveState();
         Path clusters = settings.directory().resolve(CLUSTERS);

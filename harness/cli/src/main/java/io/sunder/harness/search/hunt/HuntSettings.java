@@ -6,8 +6,8 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -59,17 +59,13 @@ public record HuntSettings(
         RuntimeChoice choice,
         Optional<Scenario> base,
         Optional<Reference> reference) {
-    /** The part of the description that marks a simulated hunt. */
-    static final String SIMULATED = ", runtime simulation";
 
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
     /** Normalizes the target, and adds the properties that switch the defects on. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
-        if (choice.kind() != RuntimeKind.SIMULATION) {
-            choice.engine().ifPresent(engine -> engine.requireFits(choice.kind()));
-        }
+        choice.engine().ifPresent(choice.orDefault()::requireFits);
         if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
             throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
         }
@@ -108,7 +104,7 @@ public record HuntSettings(
             boolean firstOnly,
             Path directory,
             Optional<WorkShard> shard,
-            RuntimeKind runtime) {
+            ClusterRuntime runtime) {
         this(
                 target,
                 defects,
@@ -128,12 +124,16 @@ public record HuntSettings(
     }
 
     /** Returns where the nodes run. */
-    public RuntimeKind runtime() {
-        return choice.kind();
+    public ClusterRuntime runtime() {
+        return choice.orDefault();
     }
 
-    boolean isSimulated() {
-        return runtime() == RuntimeKind.SIMULATION;
+    /** Returns the part of the description that depends on the runtime. */
+    String describeRuntime() {
+        if (runtime().mayUseImages()) {
+            return ", in containers " + new TreeMap<>(choice.images());
+        }
+        return runtime().hasRealNodes() ? "" : ", runtime " + runtime().name();
     }
 
     /** Returns how an episode is run. */
@@ -148,12 +148,7 @@ public record HuntSettings(
         TestedBuild build = base.map(scenario ->
                         TestedBuild.of(scenario.withFaults(List.of()).withTarget(target)))
                 .orElseGet(() -> TestedBuild.of(Target.parse(target)));
-        text.append(", build ").append(build.checksum());
-        if (isSimulated()) {
-            text.append(SIMULATED);
-        } else if (runtime().mayUseContainers()) {
-            text.append(", in containers ").append(new TreeMap<>(choice.images()));
-        }
+        text.append(", build ").append(build.checksum()).append(describeRuntime());
         base.ifPresent(scenario -> text.append(", scenario ").append(fingerprint(scenario)));
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         faults.stream()

@@ -108,7 +108,7 @@ final class Hunter implements TrialSource {
 
     /** A simulation has its own cluster, so its topic is new under any name. The name must not depend on the job. */
     private Scenario onNewTopic(EpisodePlan plan, long seed) {
-        String suffix = settings.isSimulated() ? "" : Integer.toString(++topics);
+        String suffix = settings.runtime().replaysExactly() ? "" : Integer.toString(++topics);
         return generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC + suffix, seed);
     }
 
@@ -172,7 +172,7 @@ final class Hunter implements TrialSource {
         if (unsupported.isPresent() && settings.base().isEmpty()) {
             result.deleteRun();
             skipUnsupported(unsupported.get());
-        } else if (settings.isSimulated() && diagnosis.isEmpty() && !episode.repeated) {
+        } else if (settings.runtime().replaysExactly() && diagnosis.isEmpty() && !episode.repeated) {
             // A simulation is deterministic. If the second attempt passes, the machine has ended the first one.
             hunt.note("episode " + trial.key().seed() + " is run again: " + result.headline());
             result.deleteRun();
@@ -193,7 +193,7 @@ final class Hunter implements TrialSource {
             // A replay doubles the cost of a simulated episode, and those that break their cluster cost the most.
             saveEvidence(
                     result.directory().get(),
-                    settings.isSimulated() ? isNew && !hunt.isEndedByCaller() : isNew || broken);
+                    settings.runtime().replaysExactly() ? isNew && !hunt.isEndedByCaller() : isNew || broken);
             hunt.showReplay(result, isNew);
         }
         if (broken) {
@@ -263,7 +263,7 @@ final class Hunter implements TrialSource {
         if (group.isPresent() && shrunk.changed()) {
             result = comparison.ofShrunk(settings.episode(shrunk.scenario(), List.of()), result, group.get());
         }
-        if (settings.isSimulated()) {
+        if (!settings.runtime().hasRealNodes()) {
             hunt.annotate(
                     result,
                     new ProcessConfirmation(runner, hunt::isFollowUpOver).confirm(Path.of(finding.runPath()), symptom));
@@ -338,7 +338,7 @@ final class Hunter implements TrialSource {
             throws InterruptedException {
         List<String> details = new ArrayList<>(rerun.details());
         details.add("found in a rerun of episode " + original.key().seed()
-                + (settings.isSimulated() ? "" : ", with that episode's seed"));
+                + (settings.runtime().replaysExactly() ? "" : ", with that episode's seed"));
         TrialResult result =
                 rerun.withKey(new TrialKey(Hunt.NAME, hunt.nextEpisode())).withDetails(details);
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {

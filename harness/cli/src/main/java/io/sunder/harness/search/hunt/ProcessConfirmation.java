@@ -1,6 +1,6 @@
 package io.sunder.harness.search.hunt;
 
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.search.trial.Proportion;
 import io.sunder.harness.search.trial.SavedRun;
 import io.sunder.harness.search.trial.Symptom;
@@ -34,7 +34,7 @@ final class ProcessConfirmation {
     /** Returns a remark on the result, for the run in {@code directory}. A finding stands even if this fails. */
     String confirm(Path directory, Symptom symptom) throws InterruptedException {
         try {
-            SavedRun run = SavedRun.open(directory.toString(), directory).on(RuntimeKind.PROCESS);
+            SavedRun run = SavedRun.open(directory.toString(), directory).on(Runtimes.forConfirmation());
             List<TrialResult> replays = replay(run.trial(run.scenario(false), directory.resolve(DIRECTORY)), symptom);
             Proportion rate = symptom.rate(replays);
             run.recordConfirmation(symptom, rate);

@@ -1,5 +1,6 @@
 package io.sunder.harness.search.hunt;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
@@ -81,7 +82,7 @@ final class ScenarioEpisodes implements Episodes {
             onCluster.addAll(ScenarioTemplates.REPLICAS);
         }
         base.workload().application().ifPresent(this::addInstanceTemplates);
-        if (settings.isSimulated()) {
+        if (settings.runtime().has(Capability.SIMULATED_MACHINES)) {
             onThreads.addAll(ScenarioTemplates.NODE_THREADS);
             onThreads.addAll(base.instances() > 0 ? ScenarioTemplates.INSTANCE_THREADS : List.of());
         }

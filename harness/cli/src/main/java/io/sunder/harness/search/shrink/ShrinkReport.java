@@ -4,6 +4,9 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.shrink.ShrinkResult.Decision;
 import io.sunder.workloads.workload.TxnWorkload;
@@ -43,7 +46,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
             lines.add(shows + task.describe(smallest, result.rate()));
             result.describeSettings().forEach(line -> lines.add("           " + line));
         });
-        result.run().filter(run -> task.isSimulated()).ifPresent(run -> {
+        result.run().filter(run -> task.run().runtime().replaysExactly()).ifPresent(run -> {
             SimulationSummary.of(run, true).ifPresent(summary -> lines.addAll(summary.lines()));
             lines.add("its run    " + run);
         });
@@ -127,12 +130,12 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
     /** Returns the command that runs a scenario with the {@code run} settings of a recorded schedule. */
     static String command(Path scenario, Map<String, String> settings) {
         StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellQuote(scenario.toString()));
-        String runtime = settings.getOrDefault("runtime", "process");
-        if (!runtime.equals("process")) {
-            command.append(" --runtime ").append(HtmlTemplates.shellQuote(runtime));
+        ClusterRuntime runtime = ScheduleFile.runtime(settings);
+        if (!Runtimes.isDefault(runtime)) {
+            command.append(" --runtime ").append(runtime.name());
         }
         String engine = settings.getOrDefault("toxiproxy", "auto");
-        if (!engine.equals("auto") && !runtime.equals("simulation")) {
+        if (!engine.equals("auto") && !runtime.runsInWorker()) {
             command.append(" --toxiproxy ")
                     .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
         }

@@ -3,7 +3,7 @@ package io.sunder.harness.search.shrink;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.shrink.ShrinkResult.Decision;
@@ -45,19 +45,15 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     /** Throws a {@link UsageException} if {@code times} is too low to compare rates on real nodes. */
     public ShrinkTask {
-        if (run.runtime() != RuntimeKind.SIMULATION && times < MIN_REAL_TIMES) {
+        if (!run.runtime().replaysExactly() && times < MIN_REAL_TIMES) {
             throw new UsageException("--times must be at least " + MIN_REAL_TIMES + " on real nodes, not " + times
                     + ": fewer trials cannot compare rates");
         }
     }
 
-    boolean isSimulated() {
-        return run.runtime() == RuntimeKind.SIMULATION;
-    }
-
     /** Returns this task in simulation, unless its scenario or this machine rules that out. */
     public Optional<ShrinkTask> inSimulation() {
-        ShrinkTask simulated = new ShrinkTask(run.on(RuntimeKind.SIMULATION), anomaly, exact, times, jobs);
+        ShrinkTask simulated = new ShrinkTask(run.on(Runtimes.forExactReplay()), anomaly, exact, times, jobs);
         try {
             Validation.require(
                     simulated.run.trial(simulated.original(), run.directory()).settings());
@@ -105,7 +101,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     private String identity() {
         return run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
-                + (isSimulated() ? ", in simulation" : "") + ", build "
+                + run.runtime().qualifier().map(", "::concat).orElse("") + ", build "
                 + TestedBuild.of(original()).checksum();
     }
 
@@ -130,7 +126,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
             Path store = new RunStore(directory.path()).root();
             Rerun rerun = candidate ->
                     runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
-            if (isSimulated()) {
+            if (run.runtime().replaysExactly()) {
                 ShrinkResult result = Shrinker.forSimulation(
                                 rerun,
                                 run.symptom(anomaly),
@@ -226,7 +222,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     /** Says how reliably a scenario shows the anomaly. */
     String describe(Scenario scenario, Proportion rate) {
-        if (!isSimulated()) {
+        if (!run.runtime().replaysExactly()) {
             return rate.toString();
         }
         return rate.hits() > 0

@@ -68,8 +68,8 @@ public final class Reference {
                 || (program.build().isPresent()
                         && program.build().equals(Target.parse(target).build()));
         RunSettings other = tested.withUnmodifiedTarget(target);
-        boolean sameImage = !tested.containers().runtime().mayUseContainers()
-                || tested.containers().equals(other.containers());
+        boolean sameImage = !tested.runtime().mayUseImages()
+                || tested.images().equals(other.images());
         if (sameProgram
                 && sameImage
                 && tested.scenario()
@@ -96,7 +96,7 @@ public final class Reference {
         }
         Runs runs = new Runs(Optional.of(result), runner, outOfTime);
         Optional<FindingAttribution> common = obstacle(settings);
-        if (common.isEmpty() && settings.isSimulated()) {
+        if (common.isEmpty() && settings.runtime().replaysExactly()) {
             common = withOwnSeed(settings, result, runs);
         }
         Map<Signature, FindingAttribution> attributions = new LinkedHashMap<>();

@@ -1,14 +1,15 @@
 package io.sunder.harness.search.trial;
 
 import io.sunder.harness.ReportFile;
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Privileges;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.simulation.Confirmation;
 import io.sunder.harness.runtime.simulation.Confirmation.ConfirmationAttempt;
 import io.sunder.harness.scenario.RecordedSchedule;
@@ -71,7 +72,7 @@ public record SavedRun(
         String text = ScenarioFile.text(run.schedule());
         RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
         trust.require(run.schedule(), text, ScheduleFile.privileges(recorded));
-        Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()) == RuntimeKind.SIMULATION
+        Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()).replaysExactly()
                 ? Optional.of(requestedScenario(run, trust))
                 : Optional.empty();
         return new SavedRun(run.path(), recorded, HistoryCheck.check(run.history()), simulated, false);
@@ -104,12 +105,12 @@ public record SavedRun(
     }
 
     /** Returns the runtime on which the run is repeated. */
-    public RuntimeKind runtime() {
+    public ClusterRuntime runtime() {
         return ScheduleFile.runtime(schedule.run());
     }
 
     /** Returns this run, to be repeated on a runtime. Another runtime than the run's uses its default link engine. */
-    public SavedRun on(RuntimeKind runtime) {
+    public SavedRun on(ClusterRuntime runtime) {
         return with(RuntimeChoice.NONE.on(runtime));
     }
 
@@ -126,7 +127,7 @@ public record SavedRun(
 
     /** Returns the ids of the faults that the runtime cannot inject. */
     public List<String> omittedFaults() {
-        return runtime() == RuntimeKind.SIMULATION ? List.of() : schedule.simulationOnlyFaults();
+        return runtime().has(Capability.SIMULATED_MACHINES) ? List.of() : schedule.simulationOnlyFaults();
     }
 
     /**
@@ -143,14 +144,10 @@ public record SavedRun(
 
     /** Like {@link #recordConfirmation(Symptom, Proportion)}, for any simulated run that was tried on this runtime. */
     public void recordConfirmation(Path simulatedRun, Symptom symptom, Proportion rate) {
-        if (runtime() == RuntimeKind.SIMULATION || rate.trials() == 0) {
+        if (!runtime().hasRealNodes() || rate.trials() == 0) {
             return;
         }
-        String nodes = switch (runtime()) {
-            case PROCESS -> "processes";
-            case DOCKER -> "containers";
-            default -> "real nodes";
-        };
+        String nodes = runtime().nodes();
         ConfirmationAttempt attempt =
                 new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
         RunException.wrapIo(
@@ -162,7 +159,7 @@ public record SavedRun(
 
     /** Returns the scenario whose simulation must equal the run, or empty if the run cannot be repeated exactly. */
     public Optional<Scenario> exactScenario() {
-        return simulated.filter(scenario -> runtime() == RuntimeKind.SIMULATION && !modified);
+        return simulated.filter(scenario -> runtime().replaysExactly() && !modified);
     }
 
     /**
@@ -225,7 +222,7 @@ public record SavedRun(
         }
         // The schedule fixes the placement of replicas and omits faults, either of which changes a simulation.
         return simulated
-                .filter(scenario -> runtime() == RuntimeKind.SIMULATION)
+                .filter(scenario -> runtime().replaysExactly())
                 .map(scenario -> trial(scenario, directory)
                         .settings()
                         .withRandomFaults(Clock.system())

@@ -2,9 +2,9 @@ package io.sunder.harness.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.FakeDaemon;
 import io.sunder.harness.runtime.container.FakeDaemon.Reply;
-import io.sunder.harness.runtime.container.ImageSettings;
 import io.sunder.harness.runtime.container.Images;
 import java.io.IOException;
 import java.util.List;

@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Claim;
@@ -24,13 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsFileTest {
     private static final String TEXT = "name: calm\nproperties: {b: 2, a: 1}\n";
 
-    private static final Containers PROCESSES = new Containers(RuntimeKind.PROCESS, ImageSettings.none());
-
     @TempDir
     Path directory;
 
-    private static Containers containers(String kafka) {
-        return new Containers(RuntimeKind.DOCKER, ImageSettings.of(Map.of(), Map.of("kafka", kafka), Map.of()));
+    private static String onProcesses(Scenario scenario, String text) {
+        return SettingsFile.describe(scenario, Runtimes.named("process"), ImageSettings.none(), text);
+    }
+
+    private static String inContainers(Scenario scenario, String kafka) {
+        ImageSettings images = ImageSettings.of(Map.of(), Map.of("kafka", kafka), Map.of());
+        return SettingsFile.describe(scenario, Runtimes.named("docker"), images, TEXT);
     }
 
     @Test
@@ -71,30 +73,30 @@ class SettingsFileTest {
     @Test
     void theDescriptionDependsOnEverythingButTheSeed() {
         Scenario scenario = ScenarioFile.parse("calm.yaml", TEXT);
-        String description = SettingsFile.describe(scenario, PROCESSES, TEXT);
+        String description = onProcesses(scenario, TEXT);
 
-        assertEquals(description, SettingsFile.describe(scenario.withSeed(99), PROCESSES, TEXT));
-        assertNotEquals(description, SettingsFile.describe(scenario.withTarget("target-broker"), PROCESSES, TEXT));
-        assertNotEquals(description, SettingsFile.describe(scenario, containers(""), TEXT));
-        assertNotEquals(description, SettingsFile.describe(scenario, PROCESSES, TEXT + "# changed\n"));
+        assertEquals(description, onProcesses(scenario.withSeed(99), TEXT));
+        assertNotEquals(description, onProcesses(scenario.withTarget("target-broker"), TEXT));
+        assertNotEquals(description, inContainers(scenario, ""));
+        assertNotEquals(description, onProcesses(scenario, TEXT + "# changed\n"));
         assertNotEquals(
                 description,
-                SettingsFile.describe(
-                        scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), PROCESSES, TEXT));
+                onProcesses(
+                        scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), TEXT));
         assertNotEquals(
                 description,
-                SettingsFile.describe(scenario.claiming(Claim.parse(List.of("durability"))), PROCESSES, TEXT));
+                onProcesses(scenario.claiming(Claim.parse(List.of("durability"))), TEXT));
         assertTrue(description.startsWith("kafka:4.4.0, ") && description.contains(", a=1, b=2, "), description);
     }
 
     @Test
     void theDescriptionRevealsNoSecrets() {
         String text = "name: calm\nproperties: {ssl.key.password: hunter2}\n";
-        String description = SettingsFile.describe(ScenarioFile.parse("calm.yaml", text), PROCESSES, text);
+        String description = onProcesses(ScenarioFile.parse("calm.yaml", text), text);
         assertTrue(description.contains("ssl.key.password=[hidden]"), description);
 
         String other = text.replace("hunter2", "hunter3");
-        assertEquals(description, SettingsFile.describe(ScenarioFile.parse("calm.yaml", other), PROCESSES, other));
+        assertEquals(description, onProcesses(ScenarioFile.parse("calm.yaml", other), other));
     }
 
     @Test
@@ -116,15 +118,15 @@ class SettingsFileTest {
         Files.writeString(home.resolve("app.py"), code);
         Files.writeString(home.resolve("input.txt"), input);
         Path file = Files.writeString(home.resolve("copy.yaml"), text);
-        return SettingsFile.describe(ScenarioFile.parse(file.toString(), text), PROCESSES, text);
+        return onProcesses(ScenarioFile.parse(file.toString(), text), text);
     }
 
     @Test
     void anotherImageIsAnotherBroker() {
         Scenario scenario = ScenarioFile.parse("calm.yaml", TEXT);
         assertNotEquals(
-                SettingsFile.describe(scenario, containers("mine:1"), TEXT),
-                SettingsFile.describe(scenario, containers("mine:2"), TEXT));
+                inContainers(scenario, "mine:1"),
+                inContainers(scenario, "mine:2"));
     }
 
     @Test
@@ -132,10 +134,10 @@ class SettingsFileTest {
         Path jar = Files.createDirectory(directory.resolve("libs")).resolve("kafka.jar");
         Files.writeString(jar, "one");
         Scenario scenario = ScenarioFile.parse("calm.yaml", TEXT).withTarget("kafka-home:" + directory);
-        String description = SettingsFile.describe(scenario, PROCESSES, TEXT);
-        assertEquals(description, SettingsFile.describe(scenario, PROCESSES, TEXT));
+        String description = onProcesses(scenario, TEXT);
+        assertEquals(description, onProcesses(scenario, TEXT));
 
         Files.writeString(jar, "two");
-        assertNotEquals(description, SettingsFile.describe(scenario, PROCESSES, TEXT));
+        assertNotEquals(description, onProcesses(scenario, TEXT));
     }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.search.hunt.feature.FeatureChoice;
 import io.sunder.harness.search.trial.UsageException;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DefaultRuntimeTest {
     @TempDir
@@ -32,7 +33,7 @@ class DefaultRuntimeTest {
             new Console(new PrintStream(output, true, StandardCharsets.UTF_8), false, false, 200);
     private List<String> faults = List.of();
 
-    private HuntSettings settings(RuntimeKind runtime) {
+    private HuntSettings settings(ClusterRuntime runtime) {
         return new HuntSettings(
                 "target-broker",
                 List.of(),
@@ -49,7 +50,7 @@ class DefaultRuntimeTest {
                 runtime);
     }
 
-    private RuntimeKind choose(boolean hasJdk) {
+    private ClusterRuntime choose(boolean hasJdk) {
         return DefaultRuntime.choose(this::settings, hasJdk, console).runtime();
     }
 
@@ -59,13 +60,13 @@ class DefaultRuntimeTest {
 
     @Test
     void simulationIsChosenSilently() {
-        assertThat(choose(true)).isEqualTo(RuntimeKind.SIMULATION);
+        assertThat(choose(true)).isEqualTo(Runtimes.named("simulation"));
         assertThat(printed()).isEmpty();
     }
 
     @Test
     void withoutItsJdkTheUserLearnsWhatIsMissing() {
-        assertThat(choose(false)).isEqualTo(RuntimeKind.PROCESS);
+        assertThat(choose(false)).isEqualTo(Runtimes.named("process"));
         assertThat(printed()).contains("hunting on processes", "JDK 25");
     }
 
@@ -73,7 +74,7 @@ class DefaultRuntimeTest {
     void aShellCommandNeedsProcesses() {
         faults = List.of("run: {command: ./cut, heal: ./join, witness: ./is-cut}");
 
-        assertThat(choose(true)).isEqualTo(RuntimeKind.PROCESS);
+        assertThat(choose(true)).isEqualTo(Runtimes.named("process"));
         assertThat(printed()).contains("cannot be simulated");
     }
 
@@ -86,8 +87,9 @@ class DefaultRuntimeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PROCESS", "SIMULATION"})
-    void aResumedHuntKeepsItsRuntime(RuntimeKind runtime) throws IOException {
+    @ValueSource(strings = {"process", "simulation"})
+    void aResumedHuntKeepsItsRuntime(String runtimeName) throws IOException {
+        ClusterRuntime runtime = Runtimes.named(runtimeName);
         Hunt.open(settings(runtime), new OngoingRuns(), console).close();
 
         assertThat(choose(true)).isEqualTo(runtime);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.fault.Fault;
@@ -13,7 +14,8 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.RandomDraws;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class EpisodeGeneratorTest {
@@ -43,14 +45,14 @@ class EpisodeGeneratorTest {
     private final RandomDraws draws = new RandomDraws(new SplittableRandom(1));
 
     private static EpisodeGenerator generator(String... faults) {
-        return generator(RuntimeKind.PROCESS, faults);
+        return generator(Runtimes.named("process"), faults);
     }
 
-    private static EpisodeGenerator generator(RuntimeKind runtime, String... faults) {
+    private static EpisodeGenerator generator(ClusterRuntime runtime, String... faults) {
         return generator(runtime, FeatureChoice.RANDOM, faults);
     }
 
-    static EpisodeGenerator generator(RuntimeKind runtime, FeatureChoice features, String... faults) {
+    static EpisodeGenerator generator(ClusterRuntime runtime, FeatureChoice features, String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 "kafka",
                 List.of(),
@@ -68,12 +70,13 @@ class EpisodeGeneratorTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PROCESS", "SIMULATION"})
-    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(RuntimeKind runtime) {
+    @ValueSource(strings = {"process", "simulation"})
+    void everyPlanIsASafeAndValidScenarioAndEveryFaultKindIsDrawn(String runtimeName) {
+        ClusterRuntime runtime = Runtimes.named(runtimeName);
         EpisodeGenerator generator = generator(runtime);
         // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
-        if (runtime == RuntimeKind.PROCESS) {
+        if (runtime.hasRealNodes()) {
             kinds.add("raise-metadata-version"); // the next episode would use the same cluster
         } else {
             kinds.add("crash-point"); // it needs an application
@@ -94,7 +97,7 @@ class EpisodeGeneratorTest {
             scenario.faults().forEach(fault -> kinds.add(fault.fault().name()));
         }
         List<String> expected = FaultKinds.ALL.stream()
-                .filter(kind -> runtime == RuntimeKind.SIMULATION || !kind.needsSimulation())
+                .filter(kind -> runtime.has(Capability.SIMULATED_MACHINES) || !kind.needsSimulation())
                 .map(FaultKind::name)
                 .toList();
         for (int i = 0; i < 20_000 && !kinds.containsAll(expected); i++) {
@@ -131,8 +134,8 @@ class EpisodeGeneratorTest {
         String interval = "leader.imbalance.check.interval.seconds";
         FeatureChoice choice = new FeatureChoice(Set.of("wipe"), Set.of());
         FeatureSet features =
-                generator(RuntimeKind.PROCESS, choice).draw(1, draws).features();
-        EpisodeGenerator simulated = generator(RuntimeKind.SIMULATION);
+                generator(Runtimes.named("process"), choice).draw(1, draws).features();
+        EpisodeGenerator simulated = generator(Runtimes.named("simulation"));
         List<PlannedFault> wipe = List.of(new PlannedFault(0, 500, "wipe", 1));
         List<PlannedFault> stop = List.of(new PlannedFault(0, 500, "stop", 1));
         EpisodePlan wiped = new EpisodePlan(features, wipe);
@@ -149,7 +152,7 @@ class EpisodeGeneratorTest {
     @Test
     void membersWithSlowPollsReceiveSeveralRecordsAtOnce() {
         EpisodeGenerator generator =
-                generator(RuntimeKind.SIMULATION, new FeatureChoice(Set.of("slow-polls"), Set.of()));
+                generator(Runtimes.named("simulation"), new FeatureChoice(Set.of("slow-polls"), Set.of()));
         for (int i = 1; i <= 10; i++) {
             assertThat(ScenarioWriter.text(generator.scenario(generator.draw(i, draws), "t", i)))
                     .contains("max.poll.records: '50'");
@@ -159,7 +162,7 @@ class EpisodeGeneratorTest {
     @Test
     void anEpisodeEndsWithAtMostOneChain() {
         FeatureChoice choice = new FeatureChoice(Set.of("short-metadata-log", "broker-outage"), Set.of());
-        EpisodeGenerator generator = generator(RuntimeKind.SIMULATION, choice);
+        EpisodeGenerator generator = generator(Runtimes.named("simulation"), choice);
         for (int i = 1; i <= 10; i++) {
             assertThat(generator.draw(i, draws).faults())
                     .extracting(PlannedFault::template)
@@ -171,7 +174,7 @@ class EpisodeGeneratorTest {
     @Test
     void everyEpisodeHasTheRequiredFeaturesAndNoneOfTheExcluded() {
         FeatureChoice choice = new FeatureChoice(Set.of("short-transactions", "stop"), Set.of("small-isr", "end-txn"));
-        EpisodeGenerator generator = generator(RuntimeKind.PROCESS, choice);
+        EpisodeGenerator generator = generator(Runtimes.named("process"), choice);
         for (int i = 1; i <= 100; i++) {
             EpisodePlan plan = generator.draw(i, draws);
             assertThat(plan.features().names())
@@ -186,10 +189,10 @@ class EpisodeGeneratorTest {
 
     @Test
     void featuresThatNoEpisodeCanHaveAreRefused() {
-        assertThatThrownBy(() -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("txn", "log"), Set.of())))
+        assertThatThrownBy(() -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("txn", "log"), Set.of())))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("--with");
-        assertThatThrownBy(() -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("preempt"), Set.of())))
+        assertThatThrownBy(() -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("preempt"), Set.of())))
                 .hasMessageContaining("on real nodes");
         assertThatThrownBy(() -> new FeatureChoice(Set.of("smal-isr"), Set.of()))
                 .hasMessageContaining("did you mean 'small-isr'");
@@ -198,13 +201,13 @@ class EpisodeGeneratorTest {
     @Test
     void requiredTemplatesThatConflictAreNotDropped() {
         assertThatThrownBy(
-                        () -> generator(RuntimeKind.PROCESS, new FeatureChoice(Set.of("wipe", "kill-two"), Set.of())))
+                        () -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("wipe", "kill-two"), Set.of())))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("a loss of data");
 
         // A power loss may be combined with a crash of a broker only if it hits a controller.
         EpisodeGenerator generator =
-                generator(RuntimeKind.SIMULATION, new FeatureChoice(Set.of("power-loss", "kill-two"), Set.of()));
+                generator(Runtimes.named("simulation"), new FeatureChoice(Set.of("power-loss", "kill-two"), Set.of()));
         for (int i = 1; i <= 10; i++) {
             assertThat(generator.draw(i, draws).faults())
                     .map(PlannedFault::template)

@@ -3,7 +3,8 @@ package io.sunder.harness.search.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EpisodeSeriesTest {
     @Test
     void bothRuntimesGetTheSameLoadsAndFaults(@TempDir Path directory) {
-        try (EpisodeSeries processes = series(RuntimeKind.PROCESS, directory);
-                EpisodeSeries simulation = series(RuntimeKind.SIMULATION, directory)) {
+        try (EpisodeSeries processes = series(Runtimes.named("process"), directory);
+                EpisodeSeries simulation = series(Runtimes.named("simulation"), directory)) {
             for (int episode = 1; episode <= 30; episode++) {
                 Scenario real = processes.scenario(episode);
                 Scenario simulated = simulation.scenario(episode);
@@ -25,7 +26,7 @@ class EpisodeSeriesTest {
         }
     }
 
-    private static EpisodeSeries series(RuntimeKind runtime, Path directory) {
+    private static EpisodeSeries series(ClusterRuntime runtime, Path directory) {
         return new EpisodeSeries("kafka", 1, runtime, directory, new OngoingRuns());
     }
 }

@@ -10,7 +10,7 @@ import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.DirectoryTree;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.search.hunt.ResourceSamples.Resource;
 import io.sunder.harness.search.hunt.feature.FeatureChoice;
 import io.sunder.harness.search.trial.TrialResult;
@@ -93,6 +93,6 @@ class HuntResourcesIT {
                 false,
                 HUNT,
                 Optional.empty(),
-                RuntimeKind.PROCESS);
+                Runtimes.named("process"));
     }
 }

@@ -13,7 +13,8 @@ import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -63,7 +64,7 @@ class HuntTest {
     private final List<Scenario> executed = new ArrayList<>();
     private FeatureChoice features = FeatureChoice.RANDOM;
     private boolean firstOnly;
-    private RuntimeKind runtime = RuntimeKind.PROCESS;
+    private ClusterRuntime runtime = Runtimes.named("process");
     private Baseline baseline = Baseline.NONE;
     private Map<String, String> properties = Map.of();
     private Optional<WorkShard> shard = Optional.empty();
@@ -154,7 +155,7 @@ class HuntTest {
 
     @Test
     void aSimulationThatFailsOnceIsRunAgainAtOnce() throws IOException, InterruptedException {
-        runtime = RuntimeKind.SIMULATION;
+        runtime = Runtimes.named("simulation");
         List<TrialResult> results = hunt(2, scenario -> executed.size() == 2 ? VALID : example("killed"));
 
         assertThat(executed).map(Scenario::seed).containsExactly(1L, 1L, 2L, 2L);
@@ -342,7 +343,7 @@ class HuntTest {
 
     @Test
     void aSimulatedEpisodeIsCompletelyDescribedByItsScenario() throws IOException, InterruptedException {
-        runtime = RuntimeKind.SIMULATION;
+        runtime = Runtimes.named("simulation");
         hunt(3, scenario -> VALID);
 
         assertThat(executed).hasSize(3).allSatisfy(scenario -> {
@@ -351,14 +352,14 @@ class HuntTest {
             String text = ScenarioWriter.text(scenario);
             assertThat(ScenarioWriter.text(ScenarioFile.parse("episode", text))).isEqualTo(text);
         });
-        runtime = RuntimeKind.PROCESS;
+        runtime = Runtimes.named("process");
         assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
                 .hasMessageContaining("other settings");
     }
 
     @Test
     void aSimulatedFindingIsShrunkWithoutRepeatingACandidate() throws IOException, InterruptedException {
-        runtime = RuntimeKind.SIMULATION;
+        runtime = Runtimes.named("simulation");
         List<Scenario> reruns = new ArrayList<>();
         OngoingRuns stoppable = new OngoingRuns();
         try (Hunt hunt = Hunt.open(settings(Duration.ofHours(1)), stoppable, console)) {

@@ -3,8 +3,8 @@ package io.sunder.harness.search.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.trial.Results;
 import io.sunder.harness.search.trial.Symptom;

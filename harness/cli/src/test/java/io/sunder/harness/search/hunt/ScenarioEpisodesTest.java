@@ -15,8 +15,9 @@ import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -57,7 +58,7 @@ class ScenarioEpisodesTest {
 
     private FeatureChoice features = FeatureChoice.RANDOM;
     private List<String> customFaults = List.of();
-    private RuntimeKind runtime = RuntimeKind.PROCESS;
+    private ClusterRuntime runtime = Runtimes.named("process");
 
     private HuntSettings settings(String text) {
         return new HuntSettings(
@@ -181,7 +182,7 @@ class ScenarioEpisodesTest {
 
     @Test
     void onlyAJavaCommandIsSimulated() {
-        runtime = RuntimeKind.SIMULATION;
+        runtime = Runtimes.named("simulation");
         assertThatThrownBy(() -> episodes(COPY)).hasMessageContaining("and not 'java'");
     }
 
@@ -221,7 +222,7 @@ class ScenarioEpisodesTest {
     @Test
     void onlyASimulationPreemptsThreads() {
         assertThat(faults(COPY)).noneMatch(spec -> spec.fault() instanceof PreemptFault);
-        runtime = RuntimeKind.SIMULATION;
+        runtime = Runtimes.named("simulation");
         assertThat(faults(COPY.replace("./copy", "java Copy"))
                         .map(FaultSpec::fault)
                         .filter(PreemptFault.class::isInstance)

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -81,7 +81,7 @@ class SimulatedHuntIT {
                 false,
                 folder.resolve("hunt"),
                 Optional.empty(),
-                RuntimeKind.SIMULATION);
+                Runtimes.named("simulation"));
         List<TrialResult> results = new CopyOnWriteArrayList<>();
         PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         try (Console console = new Console(discarded, false, false, 200);

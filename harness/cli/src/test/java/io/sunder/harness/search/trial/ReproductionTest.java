@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.LinkEngine;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.trial.TrialResult.Liveness;
 import io.sunder.harness.search.trial.TrialResult.Status;

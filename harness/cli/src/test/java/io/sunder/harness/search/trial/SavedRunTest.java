@@ -9,7 +9,7 @@ import io.sunder.harness.RunResult;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -113,7 +113,7 @@ class SavedRunTest {
         Files.writeString(first.resolve("scenario.yaml"), scenario);
         Files.writeString(first.resolve("schedule.yaml"), scenario + "run: {runtime: simulation}\n");
         SavedRun simulated = SavedRun.open("latest", store);
-        SavedRun real = simulated.on(RuntimeKind.PROCESS);
+        SavedRun real = simulated.on(Runtimes.named("process"));
 
         assertEquals(List.of(), simulated.omittedFaults());
         assertEquals(List.of("slow"), real.omittedFaults());

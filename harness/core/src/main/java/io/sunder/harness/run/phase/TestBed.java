@@ -24,12 +24,10 @@ import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.ContainerPlan;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
-import io.sunder.harness.runtime.container.DockerCluster;
-import io.sunder.harness.runtime.process.ProcessCluster;
-import io.sunder.harness.runtime.simulation.SimulatedCluster;
+import io.sunder.harness.runtime.ClusterRequest;
+import io.sunder.harness.runtime.LinkedCluster;
 import io.sunder.workloads.client.BrokerConnection;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,32 +38,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
 public final class TestBed implements AutoCloseable {
     private final RunContext run;
+    private final LinkedCluster linked;
     private final LinkMesh mesh;
     private final BrokerCluster cluster;
     private final InstanceLinks instanceLinks;
     private final LogPositions logs;
     private final TraceRecorder trace;
-    /** The image of the brokers; empty if they do not run in containers. */
-    private final Optional<String> image;
 
     private volatile Optional<Deployment> instances = Optional.empty();
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
-    private TestBed(RunContext run, LinkMesh mesh, BrokerCluster cluster, Optional<String> image) {
+    private TestBed(RunContext run, LinkedCluster linked) {
         this.run = run;
-        this.mesh = mesh;
-        this.cluster = cluster;
-        this.image = image;
+        this.linked = linked;
+        this.mesh = linked.mesh();
+        this.cluster = linked.cluster();
         this.instanceLinks = new InstanceLinks(cluster, mesh);
-        LongSupplier clock = run.clock()::nanoTime;
-        this.trace = new TraceRecorder(run.settings().isSimulated() ? SimulatedCluster.unobserved(clock) : clock);
+        this.trace = new TraceRecorder(run.settings().runtime().traceClock(run.clock()::nanoTime));
         this.logs = new LogPositions(run.directory().path().normalize(), cluster.hosts());
     }
 
@@ -73,9 +68,7 @@ public final class TestBed implements AutoCloseable {
     public static TestBed setUp(RunContext run) {
         run.stop().starting(true);
         try {
-            TestBed bed = ContainerPlan.of(run.settings(), run.console())
-                    .map(plan -> inContainers(run, plan))
-                    .orElseGet(() -> asProcesses(run));
+            TestBed bed = new TestBed(run, create(run));
             bed.startOrClose();
             if (run.stop().isRequested()) {
                 bed.close();
@@ -114,45 +107,27 @@ public final class TestBed implements AutoCloseable {
         }
     }
 
-    private static TestBed inContainers(RunContext run, ContainerPlan plan) {
+    /** An existing cluster needs no runtime, only links. */
+    private static LinkedCluster create(RunContext run) {
         ClusterSpec spec = run.settings().cluster();
-        long seed = run.scenario().seed();
-        DockerCluster cluster = DockerCluster.create(
-                plan.daemon(), spec, plan.images(), run.directory().path(), seed, run.console()::progress);
-        // A fault at the start tests the start itself, and may keep the quorum from committing.
-        if (run.scenario().faults().stream().noneMatch(FaultSpec::atStart)) {
-            cluster.enableQuorumFirst();
-        }
-        cluster.disableShutdownHook();
-        run.stop().onForce(cluster::close);
-        try {
-            LinkMesh mesh = run.scenario().instances() > 0
-                    ? LinkMesh.connectWithInstances(cluster.engines(), cluster.toxiproxy(), seed)
-                    : LinkMesh.connect(cluster.engines(), cluster.toxiproxy());
-            return new TestBed(run, mesh, cluster, Optional.of(plan.images().nodes()));
-        } catch (RuntimeException e) {
-            cluster.close();
-            throw e;
-        }
-    }
-
-    private static TestBed asProcesses(RunContext run) {
-        LinkMesh mesh = run.settings().engine().mesh(run.scenario().seed());
-        try {
-            ClusterSpec spec = run.settings().cluster();
-            BrokerCluster cluster = spec.target()
-                    .existingCluster()
-                    .<BrokerCluster>map(running -> new AttachedCluster(running, spec, mesh))
-                    .orElseGet(() -> run.settings().isSimulated()
-                            ? SimulatedCluster.create(spec, run.directory().path())
-                            : ProcessCluster.create(spec, run.directory().path(), run.console()::progress));
-            cluster.disableShutdownHook();
-            run.stop().onForce(cluster::close);
-            return new TestBed(run, mesh, cluster, Optional.empty());
-        } catch (RuntimeException e) {
-            mesh.close();
-            throw e;
-        }
+        ClusterRequest request = new ClusterRequest(
+                run.scenario().name(),
+                spec,
+                run.settings().engine(),
+                run.settings().images(),
+                run.directory().path(),
+                run.scenario().seed(),
+                run.scenario().faults().stream().anyMatch(FaultSpec::atStart),
+                run.scenario().instances() > 0,
+                run.console(),
+                cluster -> {
+                    cluster.disableShutdownHook();
+                    run.stop().onForce(cluster::close);
+                });
+        return spec.target()
+                .existingCluster()
+                .map(running -> LinkedCluster.withLocalLinks(request, mesh -> new AttachedCluster(running, spec, mesh)))
+                .orElseGet(() -> run.settings().runtime().create(request));
     }
 
     private void start() {
@@ -167,7 +142,7 @@ public final class TestBed implements AutoCloseable {
                             .jvm()
                             .filter(any -> !cluster.hasCombinedNodes())
                             .map(JvmTarget::metadataDecoder),
-                    run.settings().isSimulated() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
+                    run.settings().runtime().replaysExactly() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
         }
         requireTraceForEvents();
         writeEngineAddresses(run.directory().links());
@@ -284,7 +259,7 @@ public final class TestBed implements AutoCloseable {
     }
 
     Optional<String> image() {
-        return image;
+        return linked.image();
     }
 
     public LogPositions logs() {
@@ -312,12 +287,6 @@ public final class TestBed implements AutoCloseable {
         trace.close();
         instanceLinks.close();
         run.console().progress("stopping the cluster");
-        // Engines in containers stop with the cluster, so the mesh must be closed first.
-        boolean meshFirst = image.isPresent();
-        try {
-            (meshFirst ? (Runnable) mesh::close : (Runnable) cluster::close).run();
-        } finally {
-            (meshFirst ? (Runnable) cluster::close : (Runnable) mesh::close).run();
-        }
+        linked.close();
     }
 }

@@ -83,7 +83,7 @@ public final class RunProvenance {
                 plantedDefects(settings),
                 scenario.claim().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
-                settings.isSimulated());
+                !settings.runtime().hasRealNodes());
     }
 
     /** Released Kafka ignores the property that names the defects. */

@@ -1,7 +1,6 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.broker.BuiltInBroker;
-import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.broker.PropertyNames;
 import io.sunder.harness.broker.QuorumSettings;
@@ -11,8 +10,9 @@ import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
@@ -23,12 +23,10 @@ import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,9 +38,9 @@ import java.util.stream.Collectors;
  * @param text the scenario's original YAML; saved in the run directory unless the scenario differs from it
  * @param store the directory that contains all runs
  * @param readyTimeout the maximum time to wait for the cluster to become ready
- * @param containers the runtime, and the images to use in containers
+ * @param images the images that the user has named
  * @param jvmOptions additional options for the nodes' JVMs
- * @param simulation applies only if the runtime is the simulator
+ * @param simulation applies only if the runtime runs in a worker
  */
 public record RunSettings(
         Scenario scenario,
@@ -50,7 +48,8 @@ public record RunSettings(
         Path store,
         LinkEngine engine,
         Duration readyTimeout,
-        Containers containers,
+        ClusterRuntime runtime,
+        ImageSettings images,
         List<String> jvmOptions,
         SimulationOptions simulation) {
     /** The default of {@code --ready-timeout}. */
@@ -73,63 +72,19 @@ public record RunSettings(
             Path store,
             LinkEngine engine,
             Duration readyTimeout,
-            Containers containers) {
-        this(scenario, text, store, engine, readyTimeout, containers, List.of(), SimulationOptions.DEFAULT);
+            ClusterRuntime runtime,
+        ImageSettings images) {
+        this(scenario, text, store, engine, readyTimeout, runtime, images, List.of(), SimulationOptions.DEFAULT);
     }
 
-    /** Creates settings for a cluster of local processes. */
+    /** Creates settings for the default runtime. */
     public RunSettings(Scenario scenario, String text, Path store, LinkEngine engine, Duration readyTimeout) {
-        this(scenario, text, store, engine, readyTimeout, new Containers(RuntimeKind.PROCESS, ImageSettings.none()));
-    }
-
-    /** How the nodes are run. */
-    public enum RuntimeKind {
-        /** The nodes are local processes. */
-        PROCESS,
-        /** The nodes are containers. */
-        DOCKER,
-        /** In containers if a daemon is available and has the images, otherwise as local processes. */
-        AUTO,
-        /** The nodes, the links and the clients run in a deterministic simulation. */
-        SIMULATION;
-
-        /** Returns what the runtime adds to the capabilities of a target. */
-        public Set<Capability> capabilities() {
-            return EnumSet.of(this == SIMULATION ? Capability.SIMULATED_MACHINES : Capability.HOST_PROCESSES);
-        }
-
-        /** Returns whether the nodes may run in containers, so that the images matter. */
-        public boolean mayUseContainers() {
-            return this == DOCKER || this == AUTO;
-        }
-
-        /**
-         * Parses {@code process}, {@code docker}, {@code auto} or {@code simulation}.
-         *
-         * @throws IllegalArgumentException with a user-facing message for any other text
-         */
-        public static RuntimeKind of(String text) {
-            for (RuntimeKind kind : values()) {
-                if (YamlValue.keyword(kind).equals(text)) {
-                    return kind;
-                }
-            }
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a runtime; expected process, docker, auto or simulation");
-        }
-    }
-
-    /** The requested runtime of the cluster, and the images that the user specified. */
-    public record Containers(RuntimeKind runtime, ImageSettings images) {}
-
-    /** Returns whether the runtime is the simulator. */
-    public boolean isSimulated() {
-        return containers.runtime() == RuntimeKind.SIMULATION;
+        this(scenario, text, store, engine, readyTimeout, Runtimes.byDefault(), ImageSettings.none());
     }
 
     /** Returns these settings for another scenario and its YAML. */
     public RunSettings withScenario(Scenario scenario, String text) {
-        return new RunSettings(scenario, text, store, engine, readyTimeout, containers, jvmOptions, simulation);
+        return new RunSettings(scenario, text, store, engine, readyTimeout, runtime, images, jvmOptions, simulation);
     }
 
     /**
@@ -140,27 +95,19 @@ public record RunSettings(
         properties.keySet().removeIf(name -> name.split("@", 2)[0].equals(BuiltInBroker.DEFECT_PROPERTY));
         Scenario other =
                 scenario.withTarget(target).withCluster(scenario.cluster().withProperties(properties));
-        ImageSettings images = new ImageSettings(
-                Optional.empty(), Optional.empty(), containers.images().toxiproxy());
-        return new RunSettings(
-                other,
-                text,
-                store,
-                engine,
-                readyTimeout,
-                new Containers(containers.runtime(), images),
-                jvmOptions,
-                simulation);
+        ImageSettings kept = new ImageSettings(
+                Optional.empty(), Optional.empty(), images.toxiproxy());
+        return new RunSettings(other, text, store, engine, readyTimeout, runtime, kept, jvmOptions, simulation);
     }
 
     /** Returns these settings with additional options for the nodes' JVMs. */
     public RunSettings withJvmOptions(List<String> options) {
-        return new RunSettings(scenario, text, store, engine, readyTimeout, containers, options, simulation);
+        return new RunSettings(scenario, text, store, engine, readyTimeout, runtime, images, options, simulation);
     }
 
     /** Returns these settings with other options for a simulation. */
     public RunSettings withSimulation(SimulationOptions options) {
-        return new RunSettings(scenario, text, store, engine, readyTimeout, containers, jvmOptions, options);
+        return new RunSettings(scenario, text, store, engine, readyTimeout, runtime, images, jvmOptions, options);
     }
 
     /** Returns a copy with the faults of the scenario's random nemesis: those that the target supports, unless there are none. */

@@ -1,8 +1,8 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param images by {@code kafka}, {@code target-broker} or {@code toxiproxy}
  */
 public record RuntimeChoice(
-        Optional<RuntimeKind> runtime,
+        Optional<ClusterRuntime> runtime,
         Optional<LinkEngine> engine,
         Map<String, String> images,
         Optional<Duration> readyTimeout) {
@@ -28,13 +28,13 @@ public record RuntimeChoice(
     }
 
     /** Returns this choice with a runtime. */
-    public RuntimeChoice on(RuntimeKind chosen) {
+    public RuntimeChoice on(ClusterRuntime chosen) {
         return new RuntimeChoice(Optional.of(chosen), engine, images, readyTimeout);
     }
 
-    /** Returns the runtime. By default, the nodes are local processes. */
-    public RuntimeKind kind() {
-        return runtime.orElse(RuntimeKind.PROCESS);
+    /** Returns the chosen runtime, or else the default. */
+    public ClusterRuntime orDefault() {
+        return runtime.orElseGet(Runtimes::byDefault);
     }
 
     /**
@@ -49,7 +49,7 @@ public record RuntimeChoice(
                 store,
                 engine.orElseGet(LinkEngine.Auto::new),
                 readyTimeout.orElse(defaultReadyTimeout),
-                new Containers(
-                        kind(), ImageSettings.of(images, scenario.cluster().images(), System.getenv())));
+                orDefault(),
+                ImageSettings.of(images, scenario.cluster().images(), System.getenv()));
     }
 }

@@ -6,11 +6,10 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
-import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.RunSettings.Containers;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -125,9 +124,9 @@ public final class ScheduleFile {
 
     /** Returns the run's settings other than the scenario. */
     private static Map<String, Object> runEntries(RunSettings settings) {
-        ImageSettings images = settings.containers().images();
+        ImageSettings images = settings.images();
         return YamlMapping.of(
-                "runtime", settings.containers().runtime(),
+                "runtime", settings.runtime().name(),
                 "toxiproxy", settings.engine().text(),
                 "ready-timeout", settings.readyTimeout(),
                 "kafka", images.kafka(),
@@ -149,14 +148,15 @@ public final class ScheduleFile {
                 engine(recorded),
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
-                new Containers(runtime(recorded), images(recorded, scenario)));
+                runtime(recorded),
+                images(recorded, scenario));
     }
 
     /** Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link engine. */
     public static Map<String, String> overridden(Map<String, String> recorded, RuntimeChoice choice) {
         Map<String, String> entries = new LinkedHashMap<>(recorded);
-        choice.runtime().filter(chosen -> chosen != runtime(recorded)).ifPresent(chosen -> {
-            entries.put("runtime", YamlValue.keyword(chosen));
+        choice.runtime().filter(chosen -> !chosen.equals(runtime(recorded))).ifPresent(chosen -> {
+            entries.put("runtime", chosen.name());
             entries.remove("toxiproxy");
         });
         choice.engine().ifPresent(engine -> entries.put("toxiproxy", engine.text()));
@@ -175,7 +175,9 @@ public final class ScheduleFile {
     }
 
     private static LinkEngine engine(Map<String, String> recorded) {
-        return LinkEngine.of(recorded.getOrDefault("toxiproxy", "auto"));
+        String text = recorded.getOrDefault("toxiproxy", "auto");
+        return LinkEngine.of(text)
+                .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
     private static ImageSettings images(Map<String, String> recorded, Scenario scenario) {
@@ -193,10 +195,10 @@ public final class ScheduleFile {
     }
 
     /** Returns the runtime among the entries of {@code run}, or throws {@link RunException} if it is unknown. */
-    public static RuntimeKind runtime(Map<String, String> recorded) {
+    public static ClusterRuntime runtime(Map<String, String> recorded) {
         String name = recorded.getOrDefault("runtime", "process");
         try {
-            return RuntimeKind.of(name);
+            return Runtimes.named(name);
         } catch (IllegalArgumentException e) {
             throw new RunException("the run's schedule names an unknown runtime '" + name + "'", e);
         }

@@ -2,7 +2,8 @@ package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
-import io.sunder.harness.runtime.container.Images.EngineKind;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine.EngineKind;
 import java.util.Optional;
 
 /**

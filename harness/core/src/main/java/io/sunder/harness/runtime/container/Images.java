@@ -41,12 +41,4 @@ public record Images(
         return "nodes " + (nodeJars.isEmpty() ? "" : "built-in broker in ") + nodes + ", links "
                 + toxiproxy.orElse("embedded engine in " + engine);
     }
-
-    /** What injects the faults on bytes. */
-    public enum EngineKind {
-        /** The real Toxiproxy, or a program with the same command line. */
-        TOXIPROXY,
-        /** Sunder's engine, whose jars are copied into containers of an image that has Java. */
-        EMBEDDED
-    }
 }

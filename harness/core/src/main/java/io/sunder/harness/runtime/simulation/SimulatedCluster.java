@@ -10,13 +10,11 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
-import io.sunder.simulator.kernel.Isolation;
 import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.net.SimulatedNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * A cluster whose nodes are processes of the current simulation. They have the same files, addresses and main class as
@@ -44,19 +42,6 @@ public final class SimulatedCluster extends BrokerCluster {
                 .map(node -> new SimulatedNode(node, NodeFiles.of(runDirectory, node), spec, addresses))
                 .toList();
         return new SimulatedCluster(spec, addresses, members);
-    }
-
-    /** Returns a clock whose reads do not count as the work of a busy loop, and so cannot change the schedule. */
-    public static LongSupplier unobserved(LongSupplier clock) {
-        int region = 1;
-        return () -> {
-            Isolation.enterLogging(region);
-            try {
-                return clock.getAsLong();
-            } finally {
-                Isolation.exitLogging(region);
-            }
-        };
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.sunder.harness.runtime.simulation;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.Target;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,11 @@ public enum WorkerTuning {
     private static final Set<Target> VERIFIED_BY_TESTS =
             Set.of(new ApacheKafka.Release(ApacheKafka.DEFAULT_VERSION), new BuiltInBroker());
 
+    private static final long WORKER_MEMORY_BYTES = 1_500_000_000L;
+
+    /** The memory of this JVM, with the launcher's heap of 512 MB. */
+    private static final long OWN_MEMORY_BYTES = 700_000_000L;
+
     @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
     private final List<String> compilerOptions;
 
@@ -45,5 +51,17 @@ public enum WorkerTuning {
             options.add("-XX:-BytecodeVerificationRemote");
         }
         return options;
+    }
+
+    /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
+    public static int parallelism() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system
+                ? parallelism(cores, system.getTotalMemorySize())
+                : cores;
+    }
+
+    static int parallelism(int cores, long memoryBytes) {
+        return (int) Math.max(1, Math.min(cores, (memoryBytes - OWN_MEMORY_BYTES) / WORKER_MEMORY_BYTES));
     }
 }

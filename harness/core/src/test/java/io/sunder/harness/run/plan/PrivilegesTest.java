@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.runtime.container.ImageSettings;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;

@@ -13,6 +13,7 @@ import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.PauseFault;
 import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -125,7 +126,7 @@ class ScheduleFileTest {
         RunSettings again = ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"));
         assertEquals(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")), again.engine());
         assertEquals(Duration.ofSeconds(33), again.readyTimeout());
-        assertEquals(RunSettings.RuntimeKind.PROCESS, again.containers().runtime());
+        assertEquals(Runtimes.named("process"), again.runtime());
     }
 
     /** Covers secrets in the scenario and in faults, both as planned and as injected. */

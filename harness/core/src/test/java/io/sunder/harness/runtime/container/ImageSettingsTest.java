@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.runtime.ImageSettings;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.sunder.harness.runtime.container;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.Leftovers.RunLabels;
 import java.io.IOException;
 import java.io.UncheckedIOException;

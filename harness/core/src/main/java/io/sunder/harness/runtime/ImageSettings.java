@@ -1,4 +1,4 @@
-package io.sunder.harness.runtime.container;
+package io.sunder.harness.runtime;
 
 import io.sunder.harness.broker.Target;
 import java.util.Map;
@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The images that the user has named. {@link ImageFinder} selects the others.
+ * The images that the user has named. The runtime selects the others.
  *
  * @param kafka the node image for Kafka
  * @param targetBroker the node image for the built-in broker
@@ -57,7 +57,7 @@ public record ImageSettings(Optional<String> kafka, Optional<String> targetBroke
     }
 
     /** Returns the image named for the nodes of a target. */
-    Optional<String> nodes(Target target) {
+    public Optional<String> nodes(Target target) {
         return target.family().equals(KAFKA) ? kafka : targetBroker;
     }
 

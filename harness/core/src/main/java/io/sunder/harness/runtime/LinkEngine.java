@@ -1,11 +1,7 @@
-package io.sunder.harness.run.plan;
+package io.sunder.harness.runtime;
 
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
-import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.run.plan.RunSettings.RuntimeKind;
-import io.sunder.harness.runtime.container.Images.EngineKind;
 import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -26,19 +22,12 @@ public sealed interface LinkEngine {
         return Optional.empty();
     }
 
-    /** Throws a {@link ScenarioException} if nodes on a runtime cannot use this engine. */
-    default void requireFits(RuntimeKind runtime) {
-        if (runtime == RuntimeKind.PROCESS && this instanceof Container) {
-            throw new ScenarioException(
-                    "--toxiproxy container",
-                    "requires nodes in containers; add --runtime docker, or give a" + " toxiproxy-server executable");
-        }
-        if (runtime.mayUseContainers() && (this instanceof Program || this instanceof Running)) {
-            throw new ScenarioException(
-                    "--toxiproxy",
-                    "names a server on this machine, which containers cannot reach; give its"
-                            + " image with --image toxiproxy=IMAGE");
-        }
+    /** What injects the faults on bytes. */
+    enum EngineKind {
+        /** The real Toxiproxy, or a program with the same command line. */
+        TOXIPROXY,
+        /** Sunder's engine, whose jars are copied into containers of an image that has Java. */
+        EMBEDDED
     }
 
     /**
@@ -48,14 +37,14 @@ public sealed interface LinkEngine {
      */
     static LinkEngine parse(String text) {
         if (text.equals("embedded") || text.equals("container")) {
-            return of(text);
+            return of(text).orElseThrow();
         }
         File program = new File(text);
         if (program.isFile() && program.canExecute()) {
             return new Program(program.toPath().toAbsolutePath());
         }
         if (text.matches("[A-Za-z0-9.-]+:\\d{1,5}") && Integer.parseInt(text.replaceFirst(".*:", "")) <= 0xFFFF) {
-            return of("running " + text);
+            return of("running " + text).orElseThrow();
         }
         throw new IllegalArgumentException("'" + text + "' is not an executable toxiproxy-server,"
                 + " an address such as 127.0.0.1:8474, 'embedded' or 'container'");
@@ -64,24 +53,19 @@ public sealed interface LinkEngine {
     /** Returns the text that is stored in {@code schedule.yaml} and parsed by {@link #of}. */
     String text();
 
-    /**
-     * Parses the text form of an engine.
-     *
-     * @throws RunException if the engine is unknown
-     */
-    static LinkEngine of(String text) {
+    /** Parses the text form of an engine, or returns empty if it is unknown. */
+    static Optional<LinkEngine> of(String text) {
         if (text.startsWith("program ")) {
-            return new Program(Path.of(text.substring("program ".length())));
+            return Optional.of(new Program(Path.of(text.substring("program ".length()))));
         }
         if (text.startsWith("running ")) {
             int colon = text.lastIndexOf(':');
             String host = text.substring("running ".length(), colon);
-            return new Running(new InetSocketAddress(host, Integer.parseInt(text.substring(colon + 1))));
+            return Optional.of(new Running(new InetSocketAddress(host, Integer.parseInt(text.substring(colon + 1)))));
         }
-        return Stream.of(new Embedded(), new Container(), new Auto())
+        return Stream.<LinkEngine>of(new Embedded(), new Container(), new Auto())
                 .filter(engine -> engine.text().equals(text))
-                .findFirst()
-                .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
+                .findFirst();
     }
 
     /** Uses the embedded engine alone for local processes, and in containers also Toxiproxy, if its image can be had. */

@@ -1,0 +1,84 @@
+package io.sunder.harness.runtime;
+
+import io.sunder.harness.broker.Capability;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.yaml.ScenarioException;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * A place where nodes run. It creates the cluster of a run, and declares the properties that other code depends on. The
+ * defaults describe real nodes, which are started for one run.
+ */
+public interface ClusterRuntime {
+
+    /** Returns the value of {@code --runtime}, which is also saved with a run. */
+    String name();
+
+    /** Returns what messages call the nodes, as in "confirmed on processes". */
+    String nodes();
+
+    /** Returns the words that set this runtime's results apart from those on real nodes, such as "in simulation". */
+    default Optional<String> qualifier() {
+        return Optional.empty();
+    }
+
+    /** Creates a cluster and its mesh of links, without starting the nodes. */
+    LinkedCluster create(ClusterRequest request);
+
+    /** Prepares what all runs share, so that a command with many runs fails only once if that is impossible. */
+    default void prepare(Console console) {}
+
+    /** Throws a {@link ScenarioException} if the nodes could not connect to a link engine. */
+    default void requireFits(LinkEngine engine) {}
+
+    /** Returns what this runtime adds to the capabilities of a target. */
+    default Set<Capability> capabilities() {
+        return EnumSet.of(Capability.HOST_PROCESSES);
+    }
+
+    default boolean has(Capability capability) {
+        return capabilities().contains(capability);
+    }
+
+    /** Returns whether the nodes run on a real operating system. Findings on any others need confirmation. */
+    default boolean hasRealNodes() {
+        return true;
+    }
+
+    /** Returns whether a scenario and a seed determine the history, so that one trial replaces a rate. */
+    default boolean replaysExactly() {
+        return false;
+    }
+
+    /**
+     * Returns whether a worker JVM records the whole run, including its clients and links. Such a run follows only its
+     * scenario, and neither this JVM nor the user's programs can connect to its cluster.
+     */
+    default boolean runsInWorker() {
+        return false;
+    }
+
+    /** Returns whether consecutive episodes of a hunt share a cluster. */
+    default boolean reusesClusters() {
+        return false;
+    }
+
+    /** Returns whether the nodes may come from images, instead of the target's files on this machine. */
+    default boolean mayUseImages() {
+        return false;
+    }
+
+    /** Returns how many runs this machine can execute at a time, or empty if they would disturb each other's timing. */
+    default OptionalInt parallelism() {
+        return OptionalInt.empty();
+    }
+
+    /** Returns a view of a run's clock, in nanoseconds, that the protocol trace can read without affecting the run. */
+    default LongSupplier traceClock(LongSupplier clock) {
+        return clock;
+    }
+}
