@@ -16,11 +16,14 @@ import io.sunder.harness.runtime.simulation.SimulationRecord;
 import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.search.trial.ConfirmationTrials;
 import io.sunder.harness.search.trial.DirectoryLock;
 import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.RunStore;
 import io.sunder.harness.search.trial.SavedRun;
+import io.sunder.harness.search.trial.Symptom;
 import io.sunder.harness.search.trial.TimeBudget;
+import io.sunder.harness.search.trial.Trial;
 import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
@@ -40,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
@@ -350,19 +354,22 @@ public final class CrashSweep {
         if (candidates.isEmpty()) {
             return "simulation only: no request to Kafka is near this window";
         }
-        for (int attempt = 0; attempt < CONFIRMATION_ATTEMPTS; attempt++) {
+        String nodes = real.run().runtime().nodes();
+        IntFunction<Trial> attempts = attempt -> {
             CrashPoint point = candidates.get(attempt % candidates.size());
             write(scenario, real, point);
-            console.progress("trying " + scenario.getFileName() + " on processes");
-            Optional<TrialResult> result = runner.sample(real.trial(point), runner.executor());
-            if (result.filter(one -> !Collections.disjoint(
-                            one.violations().keySet(),
-                            resultOf(window.get(0)).violations().keySet()))
-                    .isPresent()) {
-                return "confirmed on processes: " + shown(result.get().runPath());
-            }
-        }
-        return "not confirmed on processes in " + CONFIRMATION_ATTEMPTS + " runs";
+            console.progress("trying " + scenario.getFileName() + " on " + nodes);
+            return real.trial(point);
+        };
+        Symptom symptom =
+                Symptom.anyOf(List.copyOf(resultOf(window.get(0)).violations().keySet()));
+        List<TrialResult> tried =
+                new ConfirmationTrials(runner, runner::isStopped).untilShown(attempts, CONFIRMATION_ATTEMPTS, symptom);
+        return tried.stream()
+                .filter(symptom::isShownBy)
+                .findFirst()
+                .map(hit -> "confirmed on " + nodes + ": " + shown(hit.runPath()))
+                .orElse("not confirmed on " + nodes + " in " + tried.size() + " runs");
     }
 
     /** Returns a path relative to the working directory, if it is below that. */

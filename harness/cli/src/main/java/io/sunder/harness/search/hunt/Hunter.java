@@ -11,6 +11,7 @@ import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.hunt.FindingShrinker.Shrunk;
 import io.sunder.harness.search.hunt.Hunt.Disposition;
+import io.sunder.harness.search.trial.ConfirmationTrials;
 import io.sunder.harness.search.trial.Symptom;
 import io.sunder.harness.search.trial.Trial;
 import io.sunder.harness.search.trial.TrialExecutor;
@@ -266,7 +267,7 @@ final class Hunter implements TrialSource {
         if (!settings.runtime().hasRealNodes()) {
             hunt.annotate(
                     result,
-                    new ProcessConfirmation(runner, hunt::isFollowUpOver).confirm(Path.of(finding.runPath()), symptom));
+                    new ConfirmationTrials(runner, hunt::isFollowUpOver).confirm(Path.of(finding.runPath()), symptom));
         }
     }
 

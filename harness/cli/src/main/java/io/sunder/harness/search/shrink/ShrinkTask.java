@@ -7,6 +7,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.shrink.ShrinkResult.Decision;
+import io.sunder.harness.search.trial.ConfirmationTrials;
 import io.sunder.harness.search.trial.DirectoryLock;
 import io.sunder.harness.search.trial.Proportion;
 import io.sunder.harness.search.trial.RunStore;
@@ -25,7 +26,6 @@ import io.sunder.simulator.SimulatorJdk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -68,15 +68,8 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
             throws InterruptedException {
         Trial trial = run.trial(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
         Symptom symptom = run.symptom(anomaly);
-        List<TrialResult> results = new ArrayList<>();
-        for (int i = 0;
-                i < times && !runner.isStopped() && symptom.rate(results).hits() == 0;
-                i++) {
-            runner.sample(trial, runner.executor())
-                    .map(result -> symptom.isShownBy(result) ? result : result.deleteRun())
-                    .ifPresent(results::add);
-        }
-        return symptom.rate(results);
+        return symptom.rate(
+                new ConfirmationTrials(runner, runner::isStopped).untilShown(attempt -> trial, times, symptom));
     }
 
     /** Adds to a simulated result how often it showed on this task's runtime. If it did, its command becomes this task's. */

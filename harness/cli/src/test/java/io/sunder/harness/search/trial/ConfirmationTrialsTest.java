@@ -1,4 +1,4 @@
-package io.sunder.harness.search.hunt;
+package io.sunder.harness.search.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,12 +6,7 @@ import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.search.trial.Results;
-import io.sunder.harness.search.trial.Symptom;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
-import io.sunder.harness.search.trial.TrialRunner;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ProcessConfirmationTest {
+class ConfirmationTrialsTest {
     private static final Symptom LOSS = Symptom.of(AnomalyKind.LOST_WRITE);
     private static final TrialResult HIT = Results.invalid("hunt", 1).withRunPath("");
     private static final TrialResult MISS = Results.valid("hunt", 1);
@@ -31,18 +26,25 @@ class ProcessConfirmationTest {
     @TempDir
     private Path folder;
 
-    /** Returns the remark on replays with these results. The time is up when they are used up. */
-    private String remark(List<String> omittedFaults, TrialResult... results) throws InterruptedException {
-        Deque<TrialResult> pending = new ArrayDeque<>(List.of(results));
-        TrialRunner runner = new TrialRunner(new OngoingRuns(), (trial, created) -> pending.remove(), System::nanoTime);
-        Trial trial = Trial.of(new RunSettings(
+    private Trial trial() {
+        return Trial.of(new RunSettings(
                 ScenarioFile.parse("hunt", "name: hunt\ntime-limit: 5s"),
                 "",
                 folder,
                 new LinkEngine.Embedded(),
                 Duration.ofMinutes(1)));
-        List<TrialResult> replays = new ProcessConfirmation(runner, pending::isEmpty).replay(trial, LOSS);
-        return ProcessConfirmation.describe(LOSS.rate(replays), replays, omittedFaults);
+    }
+
+    /** Returns trials with these results. The time is up when they are used up. */
+    private static ConfirmationTrials ending(TrialResult... results) {
+        Deque<TrialResult> pending = new ArrayDeque<>(List.of(results));
+        TrialRunner runner = new TrialRunner(new OngoingRuns(), (trial, created) -> pending.remove(), System::nanoTime);
+        return new ConfirmationTrials(runner, pending::isEmpty);
+    }
+
+    private String remark(List<String> omittedFaults, TrialResult... results) throws InterruptedException {
+        List<TrialResult> replays = ending(results).replay(trial(), LOSS);
+        return ConfirmationTrials.describe(LOSS.rate(replays), replays, omittedFaults);
     }
 
     @Test
@@ -55,6 +57,16 @@ class ProcessConfirmationTest {
     void aMissNamesTheFaultsThatProcessesLack() throws InterruptedException {
         assertThat(remark(List.of("f2"), MISS, MISS))
                 .isEqualTo("not confirmed on processes: shown in 0 of 2, without the simulation-only faults f2");
+    }
+
+    @Test
+    void attemptsEndAtTheFirstHitOrAtTheLimit() throws InterruptedException {
+        assertThat(ending(MISS, HIT, HIT).untilShown(attempt -> trial(), 3, LOSS))
+                .map(LOSS::isShownBy)
+                .containsExactly(false, true);
+        assertThat(ending(MISS, ERROR, HIT).untilShown(attempt -> trial(), 2, LOSS))
+                .map(LOSS::isShownBy)
+                .containsExactly(false, false);
     }
 
     @Test
