@@ -67,7 +67,7 @@ class TargetFileIT {
     @Tag("clients")
     @EnabledIfEnvironmentVariable(named = "KFAKE", matches = ".+")
     void aClusterThatIsNotAsItsFileSaysIsRefused() throws Exception {
-        String shipped = Files.readString(Path.of("src/main/resources/io/sunder/harness/broker/kfake.yaml"));
+        String shipped = Files.readString(Path.of("../core/src/main/resources/io/sunder/harness/broker/kfake.yaml"));
         Files.writeString(folder.resolve("ids.yaml"), shipped.replace("from: 0", "from: 5"));
         Files.writeString(folder.resolve("past.yaml"), shipped.replace("$client.host", "$address"));
 
