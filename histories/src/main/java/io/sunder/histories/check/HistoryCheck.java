@@ -4,7 +4,6 @@ import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Checks a history and returns its {@link Verdict}. One streaming pass indexes the history, then the checkers run on
@@ -80,33 +78,8 @@ public final class HistoryCheck {
      * @param maxExamples the maximum number of examples of each kind and class; all findings are counted
      */
     public static Verdict check(HistorySource source, int maxExamples) {
-        return checkInterim(source, maxExamples).verdict();
-    }
-
-    /**
-     * The verdict on a history that may still be growing.
-     *
-     * @param complete true if the history is not truncated, and every partition was read completely after the last
-     *     fault
-     */
-    public record InterimVerdict(Verdict verdict, boolean complete) {}
-
-    /** Checks a history that may still be growing; see {@link #check(HistorySource, int)}. */
-    public static InterimVerdict checkInterim(HistorySource source, int maxExamples) {
         HistoryIndex history = HistoryIndex.of(source);
-        Verdict verdict =
-                verdict(source, history, new Checkers(history, TraceFile.of(source), maxExamples, Optional.empty()));
-        boolean complete = history.summary().truncation().isEmpty() && isFinalReadComplete(history);
-        return new InterimVerdict(verdict, complete);
-    }
-
-    private static boolean isFinalReadComplete(HistoryIndex history) {
-        return history.finalReads().attempted()
-                && IntStream.range(0, history.partitionCount())
-                        .allMatch(partition -> history.finalRead(partition)
-                                .map(PartitionFinalRead::complete)
-                                .orElse(history.partition(partition).records().size() == 0
-                                        || history.wasDeletedOnRequest(partition)));
+        return verdict(source, history, new Checkers(history, TraceFile.of(source), maxExamples, Optional.empty()));
     }
 
     /**

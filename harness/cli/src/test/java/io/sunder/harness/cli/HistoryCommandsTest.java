@@ -143,10 +143,6 @@ class HistoryCommandsTest {
     @CsvSource({
         "check, no history given",
         "check - -, only once",
-        "check --follow a b, takes one file",
-        "check --follow -, takes one file",
-        "check --until-complete a, require --follow",
-        "check --follow --idle-timeout soon a, is not a duration",
         "import a, Missing required option",
         "import a -o b --contract colour=red, has no field 'colour'",
         "import a -o b --contract acks=most, acks must be one of",
@@ -222,13 +218,6 @@ class HistoryCommandsTest {
         assertEquals(ExitCode.VALID, ended.exitCode);
         assertEquals(4, ended.out.lines().count());
         assertTrue(ended.err.contains("warning: the history is truncated: line 5"), ended.err);
-    }
-
-    @Test
-    void followsUntilTheFileIsIdle() throws IOException {
-        Ended ended = sunder("check", "--follow", "--idle-timeout", "1ms", file("valid.jsonl", VALID));
-        assertEquals(ExitCode.VALID, ended.exitCode, ended::err);
-        assertTrue(ended.out.startsWith("so far  4 events  send 1 ok  poll 1 ok  no anomaly\nVALID  "), ended.out);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
@@ -13,10 +12,7 @@ import io.sunder.harness.io.console.Console.Verbosity;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.TerminalVerdict;
-import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.search.trial.UsageException;
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.check.HistoryFollower;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
@@ -24,11 +20,9 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
-import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +51,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "  sunder check latest --claim durability",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
-            "  sunder check --follow latest",
             "",
             "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
         })
@@ -94,28 +87,6 @@ public final class CheckCommand implements Callable<Integer> {
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
 
     @Option(
-            names = "--follow",
-            description =
-                    "Follow a growing file: print the current verdict on one line, and the full verdict at the end (Ctrl-C).")
-    private boolean follow;
-
-    @Option(names = "--until-complete", description = "With --follow: stop when the history has a complete final read.")
-    private boolean untilComplete;
-
-    @Option(
-            names = "--idle-timeout",
-            paramLabel = "TIME",
-            description = "With --follow: stop when the file has not grown for this time.")
-    private Optional<Duration> idleTimeout = Optional.empty();
-
-    @Option(
-            names = "--interval",
-            paramLabel = "TIME",
-            description = "With --follow: minimum time between two checks (default: 1s); extended so that"
-                    + " checking takes at most a tenth of the time.")
-    private Duration interval = Duration.ofSeconds(1);
-
-    @Option(
             names = "--warm-up",
             hidden = true,
             description = "Exit with 0 whatever the verdict. The launcher uses this to create its class data archive.")
@@ -129,9 +100,6 @@ public final class CheckCommand implements Callable<Integer> {
         List<Path> files = histories.stream().map(store::history).toList();
         validateOptions(files);
         verbosity.validate();
-        if (follow) {
-            return follow(files.get(0), histories.get(0));
-        }
         List<Integer> codes = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             codes.add(check(files.get(i), histories.get(i)));
@@ -159,14 +127,8 @@ public final class CheckCommand implements Callable<Integer> {
             throw new UsageException("no history given; name a file, or a run such as latest");
         } else if (Collections.frequency(files, OutputFile.STANDARD) > 1) {
             throw new UsageException("standard input can be read only once");
-        } else if (follow && (files.size() > 1 || files.contains(OutputFile.STANDARD))) {
-            throw new UsageException("--follow takes one file");
-        } else if (follow && multiPass) {
-            throw new UsageException("--follow cannot be combined with --multi-pass");
         } else if (limit.filter(requested -> requested < 0).isPresent()) {
             throw new UsageException("--limit must not be negative");
-        } else if (!follow && (untilComplete || idleTimeout.isPresent())) {
-            throw new UsageException("--until-complete and --idle-timeout require --follow");
         }
     }
 
@@ -175,7 +137,7 @@ public final class CheckCommand implements Callable<Integer> {
         HistorySource source = StoreOption.source(file).claiming(claim.claim());
         try {
             Verdict verdict = verdict(source);
-            print(verdict, name, StandardOutput.console());
+            print(verdict, name);
             return ExitCode.of(verdict.outcome());
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
@@ -214,7 +176,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Prints a verdict. {@code name} is the argument that names its history. */
-    private void print(Verdict verdict, String name, Console console) {
+    private void print(Verdict verdict, String name) {
+        Console console = StandardOutput.console();
         if (json) {
             console.verbatim(verdict.toJson());
             return;
@@ -249,37 +212,5 @@ public final class CheckCommand implements Callable<Integer> {
                     .put("error", message));
         }
         return code;
-    }
-
-    private int follow(Path file, String name) throws InterruptedException {
-        Console console = StandardOutput.console().withVerbosity(verbosity.level());
-        Interruption stop = new Interruption();
-        try (GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            Verdict verdict = new HistoryFollower(
-                            file,
-                            () -> HistoryCheck.checkInterim(
-                                    HistorySource.of(file).claiming(claim.claim()), maxExamples()),
-                            new HistoryFollower.Limits(interval, idleTimeout, untilComplete),
-                            Clock.system()::nanoTime,
-                            stop::await,
-                            interim -> printInterim(console, interim.verdict()))
-                    .run()
-                    .verdict();
-            print(verdict, name, console);
-            return shutdown.exitWith(ExitCode.of(verdict.outcome()));
-        } catch (HistoryException e) {
-            return failed(HistorySource.of(file), e.getMessage(), ExitCode.USAGE);
-        }
-    }
-
-    /** Shows an intermediate verdict: updated in place on a terminal, otherwise one line per check. */
-    private void printInterim(Console console, Verdict verdict) {
-        if (json) {
-            console.verbatim(verdict.toJson());
-        } else if (StandardOutput.isTerminal()) {
-            console.progress(HistoryFollower.line(verdict));
-        } else {
-            console.print(HistoryFollower.line(verdict));
-        }
     }
 }
