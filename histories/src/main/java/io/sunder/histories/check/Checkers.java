@@ -53,6 +53,8 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +78,12 @@ final class Checkers {
             try {
                 checker.check(subject, report);
             } catch (RuntimeException e) {
-                report.add(new UnknownReason(
-                        UnknownReason.Kind.CHECKER_CRASHED,
-                        "the checker for " + name + " crashed" + where + ": " + e,
-                        guarantees));
+                String prefix = "the checker for " + name + " crashed" + where + ": ";
+                report.add(new UnknownReason(UnknownReason.Kind.CHECKER_CRASHED, prefix + e, guarantees));
+                // The check of a saved history has no log file.
+                StringWriter stackTrace = new StringWriter();
+                e.printStackTrace(new PrintWriter(stackTrace));
+                System.err.print("sunder: " + prefix + stackTrace);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.StandardError;
 import io.sunder.histories.check.finding.Checker;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -109,7 +110,10 @@ class UnknownVerdictsTest extends HistoryCases {
         Checker<String> broken = (subject, unused) -> {
             throw new IllegalStateException(subject);
         };
-        new Checkers.Entry<>("cycles", broken, List.of(Guarantee.ATOMICITY)).run("no edge", "", report);
+        String printed = StandardError.of(
+                () -> new Checkers.Entry<>("cycles", broken, List.of(Guarantee.ATOMICITY)).run("no edge", "", report));
+        assertThat(printed)
+                .containsSubsequence("the checker for cycles crashed", "no edge", "\tat ", "UnknownVerdictsTest.java:");
 
         Verdict verdict = HistoryCheck.verdict("history", history, report.result());
 

@@ -1,9 +1,12 @@
 package io.sunder.harness.search.trial;
 
 import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.search.trial.TrialResult.Status;
 import io.sunder.histories.history.SunderException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -193,6 +196,10 @@ public final class TrialRunner {
             result = executor.execute(trial, created::set);
         } catch (RuntimeException e) {
             String message = e instanceof SunderException ? String.valueOf(e.getMessage()) : "unexpected error: " + e;
+            // A stop ends a run with an exception too.
+            if (!(e instanceof SunderException) && !isStopped()) {
+                printStackTrace(trial.key(), e);
+            }
             RunDirectory directory = created.get();
             result = TrialResult.of(trial.key(), Status.HARNESS_ERROR, trial.expected(), Map.of(), message)
                     .withRunPath(directory == null ? "" : directory.path().toString());
@@ -202,6 +209,14 @@ public final class TrialRunner {
             return Optional.empty();
         }
         return Optional.of(result.withSeconds((nanoTime.getAsLong() - startNanos) / 1e9));
+    }
+
+    /** Uses standard error, because the run's directory may not exist yet, and a search may delete it. */
+    private static void printStackTrace(TrialKey trial, RuntimeException error) {
+        StringWriter stackTrace = new StringWriter();
+        error.printStackTrace(new PrintWriter(stackTrace));
+        System.err.print(SecretSettings.maskedText(
+                "sunder: unexpected error in " + trial.scenario() + " seed " + trial.seed() + ": " + stackTrace));
     }
 
     /** A fixed list of trials that all jobs share. */

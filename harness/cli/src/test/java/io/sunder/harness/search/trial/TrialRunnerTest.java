@@ -1,5 +1,6 @@
 package io.sunder.harness.search.trial;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -14,6 +15,7 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.histories.StandardError;
 import io.sunder.histories.check.HistoryCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,17 +101,20 @@ class TrialRunnerTest {
     }
 
     @Test
-    void anExceptionEndsOnlyItsOwnTrial() throws InterruptedException, IOException {
+    void anExceptionEndsOnlyItsOwnTrial() throws IOException {
         Path unreadable = Files.writeString(directory.resolve("history.jsonl"), "not a history\n{}\n");
         TrialRunner runner = runner(seed -> switch ((int) seed) {
             case 1 -> Status.of(HistoryCheck.check(unreadable).outcome().json());
             case 2 -> throw new RunException("no free port");
-            case 3 -> throw new IllegalStateException("a bug");
+            case 3 -> throw new IllegalStateException("a bug", new IOException("its cause"));
             default -> Status.VALID;
         });
 
-        runner.runAll(trials(4), 1, this::collect);
+        String printed = StandardError.of(() -> runner.runAll(trials(4), 1, this::collect));
 
+        assertThat(printed)
+                .containsSubsequence("error in s seed 3", "a bug", "\tat ", "TrialRunnerTest.java:", "its cause")
+                .doesNotContain("no free port");
         assertEquals(
                 List.of(Status.HARNESS_ERROR, Status.HARNESS_ERROR, Status.HARNESS_ERROR, Status.VALID),
                 results.stream().map(TrialResult::status).toList());
@@ -147,6 +152,17 @@ class TrialRunnerTest {
                 partial == Status.INVALID ? 2 : 1,
                 new ResultFile(directory).read().size());
         assertEquals(partial == Status.INVALID, Files.exists(directory.resolve("seed-2")));
+    }
+
+    @Test
+    void aStopPrintsNoStackTrace() {
+        TrialRunner runner = runner(seed -> {
+            runs.stop();
+            throw new IllegalStateException("stopped");
+        });
+
+        assertEquals("", StandardError.of(() -> runner.runAll(trials(1), 1, this::collect)));
+        assertEquals(List.of(1L), executed);
     }
 
     @Test
