@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * Decides whether a trace is the intact trace of a history. The history of a finished run records the checksum of its
- * trace. Before that, the trace's header names the history. Earlier releases wrote neither, so that only the clock and
- * the event indexes, which both files share, can show a contradiction.
+ * trace. Before that, the trace's header names the history. Simulations can share a name, so their traces must also fit
+ * the clock and the event indexes of the history. The files of other tools need neither a checksum nor a name.
  */
 public final class TraceBinding {
     private final TraceFile trace;
@@ -56,37 +56,38 @@ public final class TraceBinding {
             return Optional.of("is damaged or belongs to another run: its checksum is " + found.checksum()
                     + ", but the history has recorded " + recorded.get());
         }
-        return contradiction(named, finished)
-                .map(entry -> "belongs to another run: its entry " + entry.sequence() + " at "
-                        + EventTimes.seconds(entry.timeNanos()) + " does not fit the events of the history");
+        return contradiction(named)
+                .map(entry -> named
+                        ? "belongs to another run: its entry " + entry.sequence() + " at "
+                                + EventTimes.seconds(entry.timeNanos()) + " does not fit the events of the history"
+                        : "does not name its history, although Sunder has recorded that history");
     }
 
     /** Parses all entries, so that no check sees the start of a malformed trace. */
-    private Optional<TraceEntry> contradiction(boolean named, boolean finished) {
+    private Optional<TraceEntry> contradiction(boolean named) {
         Optional<Provenance> tested = history.header()
                 .filter(header ->
                         header.started().isPresent() && header.expectations().complete())
                 .flatMap(HistoryHeader::provenance);
         boolean simulated = tested.filter(Provenance::simulated).isPresent();
-        // Only simulations can share a name, because they start at the same time.
-        boolean comparable = simulated || (tested.isPresent() && !named);
         trace.read(entry -> {
-            if (comparable && contradiction.isEmpty() && !fits(entry, finished, simulated)) {
+            boolean foreign = named ? simulated && !fits(entry) : tested.isPresent();
+            if (foreign && contradiction.isEmpty()) {
                 contradiction = Optional.of(entry);
             }
         });
         return contradiction;
     }
 
-    /** An entry follows the events that it counts. Only a simulation counts all events that precede it. */
-    private boolean fits(TraceEntry entry, boolean finished, boolean simulated) {
+    /** In a simulation, an entry counts exactly the events that precede it. */
+    private boolean fits(TraceEntry entry) {
         long events = history.summary().events();
         long before = entry.eventsBefore();
         if (before > events) {
-            return !finished;
+            return true; // the history has no checksum, so it is unfinished
         }
         EventTimes times = history.times();
         return (before == 0 || times.earliestNanos(before - 1) <= entry.timeNanos())
-                && (!simulated || before == events || entry.timeNanos() <= times.latestNanos(before));
+                && (before == events || entry.timeNanos() <= times.latestNanos(before));
     }
 }

@@ -258,7 +258,7 @@ public record HistoryHeader(
                         .asBoolean();
     }
 
-    /** Kafka's verifiable producer sets retries=0, but earlier imports of its output did not record that. */
+    /** Kafka's verifiable producer sets retries=0, so that is the default for an import of its output. */
     private static Contract contract(JsonNode node) {
         Contract contract = node.get("contract") == null
                 ? Contract.strictest()

@@ -71,6 +71,18 @@ class MalformedHistoryTest {
                         INVOKE + "{'index':1,'time':1,\n'process':2,'type':'invoke','f':'poll','value':[['poll']]}\n"),
                 json("no process", 1, "no process", "{'index':0,'time':1,'type':'invoke','f':'poll'}\n"),
                 json("no type", 1, "no type", "{'index':0,'time':1,'process':1,'f':'poll'}\n"),
+                json(
+                        "pending clients as text",
+                        1,
+                        "objects in \"pending\"",
+                        "{'index':0,'time':1,'process':'nemesis','type':'info','f':'progress',"
+                                + "'value':{'phase':'note','problems':['consumer 2 (a)']}}\n"),
+                json(
+                        "nested partitions",
+                        1,
+                        "inside \"partitions\"",
+                        "{'index':0,'time':1,'process':'observer','type':'info','f':'cluster',"
+                                + "'value':{'partitions':{'a':{'leader':1}}}}\n"),
                 json("no f", 1, "no f", "{'index':0,'time':1,'process':1,'type':'invoke'}\n"),
                 json("an unknown type", 1, "type must be one of", INVOKE.replace("invoke", "begin")),
                 json(

@@ -52,6 +52,7 @@ import java.util.stream.Collectors;
  * nemesis: harness h note 12.4s to 15s     the harness was paused
  * nemesis: kill f1 begin 1 ?               an optional fault
  * nemesis: recovery recovery note x; y     a note with problems
+ * nemesis: progress p note consumer 2 (a)  a client that has not advanced in partition a
  * observer: a 2 epoch=5 isr=2,3            leader, epoch and ISR of partition a
  * controller: a 2 epoch=5 isr=2,3          the same from the controller; the brokers may not know it yet
  * observer: a 2 follower                   a role change that the broker reports
@@ -398,7 +399,7 @@ public final class HistoryText {
         String last = parts.length < 3 ? "" : parts[2];
         String extra = switch (parts[1]) {
             case "witness" -> ",\"witness\":\"" + last + "\"";
-            case "note" -> ",\"targets\":[]" + (kind.equals("harness") ? stoodStill(last) : problems(last));
+            case "note" -> ",\"targets\":[]" + note(kind, last);
             default -> targets(last);
         };
         row(
@@ -407,6 +408,20 @@ public final class HistoryText {
                 kind,
                 "{\"id\":\"" + parts[0] + "\",\"phase\":\"" + parts[1] + "\"" + extra + "}",
                 "");
+    }
+
+    private static String note(String kind, String text) {
+        return switch (kind) {
+            case "harness" -> stoodStill(text);
+            case "progress" -> pending(text);
+            default -> problems(text);
+        };
+    }
+
+    private static String pending(String client) {
+        String[] parts = client.split(" \\(|\\)", -1);
+        return ",\"pending\":[{\"name\":\"%s\",\"reads\":%b,\"steps\":[%s]}]"
+                .formatted(parts[0], client.startsWith("consumer "), parts.length > 1 ? "\"" + parts[1] + "\"" : "");
     }
 
     private static String problems(String all) {

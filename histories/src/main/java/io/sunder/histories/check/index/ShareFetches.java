@@ -50,7 +50,7 @@ public final class ShareFetches {
         this.trace = trace;
     }
 
-    /** Returns whether the trace has every ShareFetch message up to an event. Traces of earlier releases have none. */
+    /** Returns whether the trace has every ShareFetch message up to an event. A trace without any proves nothing. */
     public boolean isCompleteUntil(long event) {
         read();
         return !sessions.isEmpty() && event < completeUntilEvent;

@@ -12,7 +12,6 @@ import io.sunder.histories.history.event.PartitionReport.Leadership;
 import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.RecoveryReport;
 import io.sunder.histories.history.read.Event;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,12 +33,6 @@ public final class ClusterTimeline {
     /** The topic whose leaders are the group coordinators. */
     public static final String OFFSETS_TOPIC = "__consumer_offsets";
 
-    /**
-     * Recorders that did not write {@code as-of} yet built each row from responses to requests that were sent up to
-     * this many rows earlier.
-     */
-    private static final int LEGACY_LAG_ROWS = 8;
-
     /** The state of the cluster when the wait for recovery ended, and the index of the event that reports it. */
     public record Recovery(RecoveryReport report, long reportEvent) {}
 
@@ -55,7 +48,6 @@ public final class ClusterTimeline {
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
     private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
     private final ApplicationTimeline application = new ApplicationTimeline();
-    private final ArrayDeque<Long> recentRows = new ArrayDeque<>();
     private Precision precision = Precision.EXACT;
 
     private final List<Recovery> recoveries = new ArrayList<>();
@@ -90,26 +82,18 @@ public final class ClusterTimeline {
 
     private void onReports(PartitionReports all, Event event) {
         boolean ofController = all.source() == ObserverEvent.Source.CONTROLLER;
-        boolean hasStates = false;
         for (Map.Entry<PartitionName, PartitionReport> entry : all.reports().entrySet()) {
             PartitionName name = entry.getKey();
             if (entry.getValue() instanceof PartitionReport.Gone) {
                 observedPartition(name.text()).deleted(event.index());
             } else if (entry.getValue() instanceof Leadership state) {
-                Observation observation = observation(state, event, ofController);
+                Observation observation = observation(state, event);
                 observedPartition(name.text()).add(observation, ofController, precision);
                 if (name.topic().equals(OFFSETS_TOPIC)) {
                     faults.addPossibleCoordinators(observation.state());
                 }
-                hasStates = true;
             } else {
                 replicas.add(name.text(), entry.getValue(), event, precision);
-            }
-        }
-        if (hasStates && !ofController) {
-            recentRows.addLast(event.index());
-            if (recentRows.size() > LEGACY_LAG_ROWS) {
-                recentRows.removeFirst();
             }
         }
     }
@@ -118,11 +102,8 @@ public final class ClusterTimeline {
         return observed.computeIfAbsent(name, unused -> new ObservedPartition());
     }
 
-    private Observation observation(Leadership state, Event event, boolean ofController) {
-        long defaultAsOf = event.index();
-        if (precision == Precision.LAGGING) {
-            defaultAsOf = ofController || recentRows.size() < LEGACY_LAG_ROWS ? EventIndex.NONE : recentRows.getFirst();
-        }
+    private Observation observation(Leadership state, Event event) {
+        long defaultAsOf = precision == Precision.LAGGING ? EventIndex.NONE : event.index();
         return new Observation(
                 new ObservedState(
                         state.leader(), state.epoch(), state.isr(), state.elr().orElse(List.of())),

@@ -1,12 +1,12 @@
 package io.sunder.histories.history.event;
 
 import io.sunder.histories.history.ContractJson;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.NemesisEvent.ClientsAwaited;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.event.NemesisEvent.Note;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
-import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.history.event.NemesisEvent.TraceCompleted;
 import io.sunder.histories.history.event.ObserverEvent.LocalStartOffsets;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -27,16 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a {@link RunEvent} to the value in a history, and back. Only this class tells the type of an event from its
- * {@code f} and its keys, and accepts the forms of older recorders and of other tools.
+ * {@code f} and its keys, and accepts the forms of other tools.
  */
 public final class EventJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /** Other tools may have faults of these names, so an event is such a note only if it lists problems. */
     private static final Set<NoteKind> AMBIGUOUS_NOTES = EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING);
-
-    /** A pending client, as older recorders described it. */
-    private static final Pattern CLIENT_TEXT = Pattern.compile("((consumer |group )?.*) \\((.+)\\)");
 
     private EventJson() {}
 
@@ -64,9 +59,23 @@ public final class EventJson {
         return json.setAll(fields);
     }
 
+    /**
+     * Rejects the value of a nemesis or observer event if it has evidence in a field that is not read.
+     *
+     * @throws MalformedEventException with the form that is expected instead
+     */
+    public static void validate(boolean ofObserver, String f, JsonNode value) {
+        if (ofObserver && value.path("partitions").isObject()) {
+            throw new MalformedEventException(
+                    "the partitions must be the keys of the observer's value, found them inside \"partitions\"");
+        } else if (f.equals(ClientsAwaited.F) && !strings(value.path("problems")).isEmpty()) {
+            throw new MalformedEventException(
+                    "a progress note must list its clients as objects in \"pending\", found \"problems\"");
+        }
+    }
+
     /** Reads an observer event, which occurred at {@code timeNanos}. Returns empty for an unknown kind. */
     public static Optional<? extends ObserverEvent> observer(String f, JsonNode value, long timeNanos) {
-        JsonNode partitions = value.path("partitions").isObject() ? value.path("partitions") : value;
         return switch (f) {
             case NodeEvent.F -> RecordJson.read(NodeEvent.class, value).filter(event -> event.node() >= 0);
             case RecoveryReport.F -> RecordJson.read(RecoveryReport.class, value);
@@ -75,12 +84,12 @@ public final class EventJson {
             case ApplicationEvent.F -> RecordJson.read(ApplicationEvent.class, value);
             case LocalStartOffsets.F -> {
                 Map<PartitionName, Long> offsets = new LinkedHashMap<>();
-                partitions.forEachEntry((name, offset) -> offsets.put(new PartitionName(name), offset.asLong(0)));
+                value.forEachEntry((name, offset) -> offsets.put(new PartitionName(name), offset.asLong(0)));
                 yield Optional.of(new LocalStartOffsets(offsets));
             }
             default -> {
                 Map<PartitionName, PartitionReport> reports = new LinkedHashMap<>();
-                partitions.forEachEntry((name, row) ->
+                value.forEachEntry((name, row) ->
                         report(row, timeNanos).ifPresent(report -> reports.put(new PartitionName(name), report)));
                 yield Optional.of(new PartitionReports(named(Source.values(), f).orElse(Source.CLUSTER), reports));
             }
@@ -110,12 +119,8 @@ public final class EventJson {
                     HarnessPause.class, NODES.objectNode().put("to", timeNanos).setAll(fields));
         } else if (f.equals(TraceCompleted.F) && value.has("checksum")) {
             return RecordJson.read(TraceCompleted.class, value);
-        } else if (f.equals(ClientsAwaited.F) && value.has("pending")) {
+        } else if (f.equals(ClientsAwaited.F) && (value.has("pending") || value.has("problems"))) {
             return RecordJson.read(ClientsAwaited.class, value);
-        } else if (f.equals(ClientsAwaited.F) && value.has("problems")) {
-            return Optional.of(new ClientsAwaited(strings(value.path("problems")).stream()
-                    .map(EventJson::pendingClient)
-                    .toList()));
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));
@@ -127,16 +132,6 @@ public final class EventJson {
         Optional<FaultEvent> fault =
                 value.hasNonNull("id") ? RecordJson.read(FaultEvent.class, completed(f, fields)) : Optional.empty();
         return fault.isPresent() ? fault : Optional.of(new NemesisEvent.Unpaired(f));
-    }
-
-    private static PendingClient pendingClient(String text) {
-        Matcher client = CLIENT_TEXT.matcher(text);
-        return client.matches()
-                ? new PendingClient(
-                        client.group(1),
-                        client.group(2) != null,
-                        List.of(client.group(3).split(", ")))
-                : new PendingClient(text, false, List.of());
     }
 
     /** Returns the fields of a fault's event as Sunder writes them. A blank text counts as missing. */

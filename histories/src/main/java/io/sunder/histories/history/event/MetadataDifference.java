@@ -10,7 +10,7 @@ import java.util.List;
  * @param committed the state in the metadata log
  * @param reported the state on the broker
  * @param idleMs the time for which Sunder has seen both states unchanged
- * @param misplaced for {@link Aspect#LOG_DIRS}, partitions without which the two states agree; empty in older histories
+ * @param misplaced for {@link Aspect#LOG_DIRS}, partitions without which the two states agree
  */
 public record MetadataDifference(
         int broker,

@@ -4,6 +4,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.read.ReplicaLogs.ReplicaReads;
 import java.util.ArrayList;
 import java.util.List;
@@ -337,7 +338,9 @@ public final class EventParser {
 
     private void value(JsonParser parser) {
         if (event.process < 0) {
-            event.value = Optional.of(BoundedTree.read(parser));
+            JsonNode value = BoundedTree.read(parser);
+            EventJson.validate(event.process == Event.OBSERVER, event.f, value);
+            event.value = Optional.of(value);
             return;
         }
         switch (event.kind) {

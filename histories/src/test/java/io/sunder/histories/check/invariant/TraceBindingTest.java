@@ -58,17 +58,21 @@ class TraceBindingTest extends TracedRun {
         commitTen(2, 3);
     }
 
-    /** Writes the trace with a flush after each entry, and returns its checksum. */
     private String writeTrace(Optional<String> run, boolean finished) throws IOException {
+        return writeTrace(trace, run, finished);
+    }
+
+    /** Writes a trace with a flush after each entry, and returns its checksum. */
+    private String writeTrace(TraceBuilder source, Optional<String> run, boolean finished) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         TraceWriter writer = new TraceWriter(Compression.of(traceFile).compress(bytes), run);
         try (writer) {
-            for (TraceEntry entry : trace.entries()) {
+            for (TraceEntry entry : source.entries()) {
                 writer.write(entry);
                 writer.flush();
             }
             Files.write(traceFile, bytes.toByteArray());
-            writer.finish(trace.read(entry -> {}));
+            writer.finish(source.read(entry -> {}));
         }
         if (finished) {
             Files.write(traceFile, bytes.toByteArray());
@@ -195,6 +199,12 @@ class TraceBindingTest extends TracedRun {
     }
 
     @Test
+    void theTraceOfARecordedRunMustNameItsHistory() throws IOException {
+        recordWithoutBinding();
+        assertUnusable("does not name its history");
+    }
+
+    @Test
     void aViolationInTheHistoryNeedsNoTrace() throws IOException {
         firstRead = 1;
         record();
@@ -244,12 +254,11 @@ class TraceBindingTest extends TracedRun {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "it fits,                                true,  30, 30, INVALID",
-        "it counts more events than there are,   false, 999, 999, UNKNOWN",
-        "it counts an event that came later,     false, 30, 50, UNKNOWN",
+        "it counts an event that came later,     true,  30, 50, UNKNOWN",
         "it omits events in a simulation,        true,  50, 30, UNKNOWN",
         "its count lags as in a container,       false, 50, 30, INVALID",
     })
-    void withoutABindingATraceMustFitTheClockOfItsHistory(
+    void withoutAChecksumASimulatedTraceMustFitTheClockOfItsHistory(
             String name, boolean simulated, int millis, int events, Outcome expected) throws IOException {
         runtime = simulated ? "'runtime':'simulation'," : "";
 
@@ -258,7 +267,7 @@ class TraceBindingTest extends TracedRun {
         timed.at(2, 2).fetch(2, 1, 0, 0, -1);
         var request = timed.at(3, 3).fetch(TraceBuilder.CLIENT, 1, 0, 0, -1);
         timed.at(millis, events).fetched(request, 10);
-        timed.write(traceFile);
+        writeTrace(timed, THIS_RUN, true);
         writeHistory(Optional.empty(), true);
 
         assertThat(outcome()).as(name).isEqualTo(expected);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,17 +82,5 @@ class ElectionsTest {
                 observer: a 1 epoch=3 isr=1,2
                 observer: a 2 epoch=4 isr=2
                 """).size());
-    }
-
-    @Test
-    void readsANestedPartitionsObject() throws Exception {
-        Path file = directory.resolve("nested.jsonl");
-        Files.writeString(file, """
-                {"index":0,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":1,"partitions":{"a":{"leader":1,"epoch":3,"isr":[1,2]}}}}
-                {"index":1,"time":0,"process":"observer","type":"info","f":"cluster","value":{"reported-by":2,"partitions":{"a":{"leader":2,"epoch":4,"isr":[2]}}}}
-                """);
-        assertEquals(
-                1,
-                HistoryIndex.of(file).cluster().partition("a").leaderChanges().size());
     }
 }

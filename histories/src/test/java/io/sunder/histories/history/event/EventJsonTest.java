@@ -79,7 +79,7 @@ class EventJsonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            cluster  | {'partitions':{'a':{'leader':null,'isr':[1,'x']}}} | {'a':{'leader':-1,'epoch':-1,'isr':[1]}}
+            cluster  | {'a':{'leader':null,'isr':[1,'x']}}                | {'a':{'leader':-1,'epoch':-1,'isr':[1]}}
             replica  | {'a':{'replica':3,'resigned-in':1},'b':4}          | {'a':{'replica':3,'at':7,'resigned-in':1}}
             replica  | {'a':{'replica':3,'at':1,'new':2,'hw':4}}          | {}
             node     | {'node':2,'state':'exited','cause':'new'}          | {'node':2,'incarnation':-1,'state':'exited','role':'node'}
@@ -87,7 +87,7 @@ class EventJsonTest {
             kill     | {'id':1,'phase':'begin','targets':'n2','error':' '} | {'id':'1','targets':['n2'],'phase':'begin','effects':{'crash':[2]}}
             cut      | {'id':'f','phase':'witness','bytes':5}             | {'id':'f','targets':[],'phase':'witness','witness':'bytes 5'}
             client   | {'id':'f','phase':'end'}                           | {'id':'f','targets':[],'phase':'end'}
-            progress | {'phase':'note','problems':['group g (a-0, a-1)']} | {'id':'progress','phase':'note','targets':[],'pending':[{'name':'group g','reads':true,'steps':['a-0','a-1']}]}
+            progress | {'phase':'note','problems':[]}                    | {'id':'progress','phase':'note','targets':[],'pending':[]}
             harness  | {'from':1}                                         | {'id':'harness','phase':'note','targets':[],'from':1,'to':7,'by':'the harness was paused'}
             """)
     void otherFormsAreCompleted(String f, String value, String completed) {
