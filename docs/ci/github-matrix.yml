@@ -48,7 +48,7 @@ jobs:
           --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
       - if: matrix.work == 'campaign'
         run: >-
-          sunder-source/sunder campaign quickstart leader-restart network-partition isr-flapping
+          sunder-source/sunder campaign common-faults leader-restart network-partition isr-flapping
           --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h --baseline "$BASELINE"
           --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
       - uses: actions/upload-artifact@v6

@@ -1,7 +1,7 @@
 name: quickstart
 about: >
-  A tour of common faults on a cluster with acks=all. A follower loses its fetch responses, a fetch link stalls, a
-  leader is isolated and then killed, and another leader is paused. With two in-sync replicas, no record may be lost.
+  The links from the followers to the leader are delayed and then cut, and then the leader is killed. With acks=all
+  and min.insync.replicas=2, no acknowledged record may be lost.
 target: kafka:4.4.0
 brokers: 3
 controllers: 1
@@ -10,29 +10,23 @@ topics:
     partitions: 2
     replication-factor: 3
     config: {min.insync.replicas: 2}
-workload: {name: log, producers: 4, in-flight: 16, consumers: 3, end-offset-readers: 1, rate: 700, record-size: 100}
-time-limit: 42s
-min-acknowledged: 1000
+workload: {name: log, producers: 2, in-flight: 16, consumers: 2, end-offset-readers: 1, rate: 200, record-size: 100}
+time-limit: 25s
+after-last-heal: 3s # ends the workload early; remove it to run to the time limit
+min-acknowledged: 100
+# Each fault waits for an event, so that it also takes effect on a slow machine.
 faults:
-  - id: lost-responses
-    at: 3s
-    blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}
-    for: 6s
-  - id: stalled-fetches
-    at: 11s
-    stall: {from: follower(orders-1), to: leader(orders-1)}
-    for: 5s
-  - id: leader-cut-off
-    at: 18s
-    isolate: leader(orders-0)
-    for: 7s
-  # Half a second later it is still the leader, because the controller has not fenced it yet.
-  - id: then-killed
-    when: {witnessed: leader-cut-off, delay: 500ms}
+  - id: links-delayed
+    when: {acked: 100}
+    delay: {from: followers(orders-0), to: leader(orders-0), latency: 100ms, jitter: 50ms}
+    for: 4s
+  - id: links-cut
+    after: links-delayed
+    cut: {from: followers(orders-0), to: leader(orders-0)}
+    for: 4s
+  # By now the leader has records that no follower has, and must not have acknowledged them.
+  - id: leader-killed
+    when: {witnessed: links-cut, delay: 2s}
     kill: leader(orders-0)
-    restart-after: 7s
-  - id: leader-paused
-    at: 31s
-    pause: leader(orders-1)
-    for: 6s
+    restart-after: 3s
 expect: valid

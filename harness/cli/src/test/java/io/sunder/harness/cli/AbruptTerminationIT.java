@@ -59,7 +59,7 @@ class AbruptTerminationIT {
             String signal = SIGNALS.get(i % SIGNALS.size());
             Path place = Files.createDirectory(folder.resolve(i + "-" + signal));
             try (SunderProcess sunder = SunderProcess.start(
-                    place, "run", "quickstart", "--target", TARGET, "--time-limit", "8s", "--rate=200")) {
+                    place, "run", "common-faults", "--target", TARGET, "--time-limit", "8s", "--rate=200")) {
                 boolean atWork = random.nextInt(4) > 0;
                 if (atWork) {
                     await().atMost(90, SECONDS)
@@ -87,7 +87,7 @@ class AbruptTerminationIT {
                 + " cp store/latest/history.jsonl.zst store/latest/verdict.json kept 2>/dev/null; exit $code";
         List<String> command = new ArrayList<>(List.of("unshare", "-m", "sh", "-c", run, "sh"));
         command.addAll(
-                SunderProcess.command(List.of("run", "quickstart", "--target", "target-broker", "--time-limit", "9s")));
+                SunderProcess.command(List.of("run", "common-faults", "--target", "target-broker", "--time-limit", "9s")));
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())

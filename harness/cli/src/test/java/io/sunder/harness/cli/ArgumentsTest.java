@@ -62,7 +62,7 @@ class ArgumentsTest {
             run --seed x                          | 'x' is not an integer
             run --seed 99999999999999999999       | '99999999999999999999' is out of range
             run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 1m30s
-            run --time-limit 2s                   | too short for any of the scenario's faults
+            run common-faults --time-limit 2s     | too short for any of the scenario's faults
             run --target foo                      | unknown target 'foo'; expected kafka, kafka:VERSION
             run --target kafka --kafka-home /x    | cannot be combined with --kafka-home
             run --kafka-home /nowhere             | /nowhere is not a Kafka home
@@ -246,7 +246,7 @@ class ArgumentsTest {
     void printsTheScenarioWithOptionsApplied() {
         Scenario printed = ScenarioFile.parse(
                 "printed",
-                sunder("run", "--print", "--seed", "7", "--target", "kafka:4.3.1", "--time-limit", "30s")
+                sunder("run", "common-faults", "--print", "--seed=7", "--target=kafka:4.3.1", "--time-limit=30s")
                         .output());
 
         assertEquals(7, printed.seed());

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClientsIT {
     static final Path EXAMPLES = Path.of("../../docs/examples").toAbsolutePath().normalize();
 
-    /** The quickstart's own faults cause a retry only by chance, so this scenario forces one. */
+    /** The scenario's own faults cause a retry only by chance, so this fault forces one. */
     private static final String LOST_ANSWER = """
             faults:
               - {id: answer-lost, when: {acked: 20}, drop: {from: client, to: leader(orders-0), api: Produce, message: response, count: 3}, for: 6s}
@@ -179,9 +179,9 @@ class ClientsIT {
 
     @ParameterizedTest
     @CsvSource({"librdkafka.py,true", "librdkafka.py,false", "franz-go,true", "franz-go,false"})
-    void theQuickstartFindsDuplicatesOnlyWithoutIdempotence(String client, boolean idempotent)
+    void commonFaultsCauseDuplicatesOnlyWithoutIdempotence(String client, boolean idempotent)
             throws InterruptedException {
-        String text = ScenarioLibrary.text("quickstart")
+        String text = ScenarioLibrary.text("common-faults")
                 .orElseThrow()
                 .replace("faults:\n", LOST_ANSWER)
                 .replace("min-acknowledged: 1000", "min-acknowledged: 100")

@@ -56,14 +56,38 @@ class ControlRunsIT {
     }
 
     @Tag("verify")
+    @Test
+    void kafkaSurvivesACutLinkAndTheDeathOfALeader() throws IOException, InterruptedException {
+        // The workload lasts about six seconds. The time limit is for slow machines.
+        Files.writeString(folder.resolve("short.yaml"), """
+                name: short
+                target: kafka
+                topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
+                workload: {name: log, producers: 1, consumers: 1, rate: 50}
+                time-limit: 60s
+                after-last-heal: 1s
+                min-acknowledged: 20
+                faults:
+                  - {id: cut, when: {acked: 20}, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 2s}
+                  - {id: killed, when: {witnessed: cut}, kill: leader(orders-0), restart-after: 2s}
+                """);
+        assertValid("short.yaml", 2);
+    }
+
+    @Tag("scenarios")
     @ParameterizedTest
-    @CsvSource("quickstart")
-    void theQuickstartIsValidWithEveryFaultWitnessed(String scenario) throws IOException, InterruptedException {
+    @CsvSource({"quickstart, 3", "common-faults, 5"})
+    void theFirstScenariosAreValidWithEveryFaultWitnessed(String scenario, int faults)
+            throws IOException, InterruptedException {
+        assertValid(scenario, faults);
+    }
+
+    private void assertValid(String scenario, int faults) throws IOException, InterruptedException {
         Ended ended = SunderProcess.run(folder, LIMIT, "run", scenario, SLOW_START);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
 
-        assertEquals(5, verdict().path("faults").size());
+        assertEquals(faults, verdict().path("faults").size());
         assertEveryFaultWitnessed(ended);
         assertSameVerdictFromTheFileAlone(ExitCode.VALID);
     }

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs the quickstart on each runtime and link engine: all faults must have a witness, and the verdict must be valid.
+ * Runs {@code common-faults} on each runtime and link engine: all faults must have a witness, and the verdict must be valid.
  * {@link ControlRunsIT} covers local processes with the embedded engine.
  */
 @Tag("docker")
@@ -38,16 +38,16 @@ class RuntimesAgreeIT {
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({"process, program", "auto, embedded", "docker, container"})
-    void theQuickstartHasTheSameResult(String runtime, String engine) throws IOException, InterruptedException {
+    void commonFaultsHaveTheSameResult(String runtime, String engine) throws IOException, InterruptedException {
 
         // Throughput depends on the load of the machine.
         Files.writeString(
-                folder.resolve("quickstart.yaml"),
-                ScenarioLibrary.text("quickstart")
+                folder.resolve("common-faults.yaml"),
+                ScenarioLibrary.text("common-faults")
                         .orElseThrow()
                         .replace("min-acknowledged: 1000", "min-acknowledged: 100"));
         List<String> arguments = new ArrayList<>(
-                List.of("run", "quickstart.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
+                List.of("run", "common-faults.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
         arguments.addAll(List.of("--toxiproxy", engine.equals("program") ? program() : engine));
         if (engine.equals("container")) {
             program();

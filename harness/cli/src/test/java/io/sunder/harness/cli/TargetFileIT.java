@@ -41,15 +41,15 @@ class TargetFileIT {
     @Test
     @Tag("clients")
     @EnabledIfEnvironmentVariable(named = "KFAKE", matches = ".+")
-    void theQuickstartFindsNoLossInKfakeUntilOneIsPlanted() throws Exception {
+    void commonFaultsCauseNoLossInKfakeUntilOneIsPlanted() throws Exception {
         scenario("{when: {acked: 30}, kill: any, for: 1s}");
-        try (SunderProcess quickstart = SunderProcess.start(
-                folder, "run", "--verbose", "--target=kfake", "--adapt", "--rate=150", "--store=quick")) {
+        try (SunderProcess control = SunderProcess.start(
+                folder, "run", "common-faults", "--verbose", "--target=kfake", "--adapt", "--rate=150", "--store=quick")) {
             Ended planted = run("s.yaml --target=kfake --property=lose=true");
             assertEquals(ExitCode.INVALID, planted.exitCode(), planted.output());
             assertThat(planted.output()).containsPattern("lost-write +\\d+ +violation");
 
-            String output = quickstart.await(Duration.ofMinutes(5)).output();
+            String output = control.await(Duration.ofMinutes(5)).output();
             assertThat(output)
                     .contains(
                             "broker-1 (id 0) broker-2 (id 1) broker-3 (id 2)",

@@ -48,6 +48,7 @@ public final class ListCommand implements Runnable {
     /** The scenarios that are listed without {@code --all}: at least one of each group, and each main workload. */
     static final Set<String> FIRST_SCENARIOS = Set.of(
             "quickstart",
+            "common-faults",
             "network-partition",
             "transactions-coordinator-killed",
             "groups-under-rebalance",
