@@ -4,6 +4,9 @@ on:
   schedule:
     - cron: "17 1 * * *"
   workflow_dispatch:
+    inputs:
+      share:
+        description: The night to repeat, such as 2027-01-31, or "all". The default is today.
 permissions:
   contents: read
 concurrency: nightly
@@ -15,10 +18,18 @@ jobs:
     runs-on: ubuntu-latest
     outputs:
       names: ${{ steps.list.outputs.names }}
+      share: ${{ steps.share.outputs.option }}
     steps:
       - uses: actions/checkout@v5
       - id: list
         run: .ci/nightly --list | jq -R -n -r '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
+      - id: share # chosen once, so that a job that is run again has the same share
+        env:
+          SHARE: ${{ inputs.share }}
+        run: |
+          option=--all
+          [ "$SHARE" = all ] || option="--date $(date -u -d "${SHARE:-today}" +%F)"
+          echo "option=$option" >>"$GITHUB_OUTPUT"
 
   part:
     needs: parts
@@ -34,7 +45,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tier
         with:
-          command: .ci/nightly ${{ matrix.part }}
+          command: .ci/nightly ${{ needs.parts.outputs.share }} ${{ matrix.part }}
       - name: Extract the new row
         env:
           PART: ${{ matrix.part }}

@@ -37,12 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestTiersTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
-    private static final Pattern SELECTION = Pattern.compile("(?:<groups>|-Dgroups='?)(?:none\\(\\) \\| )?([a-z]+)");
+    private static final Pattern SELECTION = Pattern.compile("(?:<groups>|-Dgroups='?)(?:none\\(\\) \\| )?([a-z]+(?: \\| [a-z]+)*)");
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
 
     private final Set<String> unitTestTags = new TreeSet<>();
     private final Set<String> integrationTestTags = new TreeSet<>();
+    private final Set<String> tagsOfAllModules = new TreeSet<>();
     private final Set<String> usedTags = new TreeSet<>();
 
     TestTiersTest() throws IOException {
@@ -50,9 +51,13 @@ class TestTiersTest {
             for (String line : Files.readAllLines(ROOT.resolve(file))) {
                 Matcher selection = SELECTION.matcher(line);
                 if (selection.find()) {
-                    unitTestTags.add(selection.group(1));
+                    List<String> tags = List.of(selection.group(1).split(" \\| ", -1));
+                    unitTestTags.addAll(tags);
+                    if (!line.contains(" -pl ")) {
+                        tagsOfAllModules.addAll(tags);
+                    }
                     if (!line.contains("-DskipITs")) {
-                        integrationTestTags.add(selection.group(1));
+                        integrationTestTags.addAll(tags);
                     }
                 }
             }
@@ -80,6 +85,17 @@ class TestTiersTest {
                 .forEach(named -> assertThat(sources)
                         .map(file -> file.getFileName().toString())
                         .contains(named.group(1) + ".java"));
+    }
+
+    /** No module depends on it, so a build with {@code -pl} would leave its tests out. */
+    @Test
+    void theJUnitModuleUsesOnlyTagsThatRunInAllModules() throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT.resolve("harness/junit/src/test/java"))) {
+            List<Path> sources =
+                    files.filter(file -> file.toString().endsWith(".java")).toList();
+            assertThat(problems(sources)).isEmpty();
+        }
+        assertThat(usedTags).isNotEmpty().isSubsetOf(tagsOfAllModules);
     }
 
     @ParameterizedTest

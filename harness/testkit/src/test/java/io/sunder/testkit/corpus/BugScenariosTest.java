@@ -69,7 +69,7 @@ class BugScenariosTest {
         }
     }
 
-    /** The nightly part {@code saved-runs} shows that new runs have the table's tickets. */
+    /** The nightly part {@code selftest} shows that new runs have the table's tickets. */
     @Test
     void noRecognizerMatchesTheSavedRunOfAnotherBugOrOfAMutant() throws IOException {
         Map<String, String> reproduced = BugScenario.all()
