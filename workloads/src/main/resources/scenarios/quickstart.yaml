@@ -11,8 +11,7 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 2}
 workload: {name: log, producers: 2, in-flight: 16, consumers: 2, end-offset-readers: 1, rate: 200, record-size: 100}
-time-limit: 25s
-after-last-heal: 3s # ends the workload early; remove it to run to the time limit
+time-limit: 20s
 min-acknowledged: 100
 # Each fault waits for an event, so that it also takes effect on a slow machine.
 faults:
