@@ -623,7 +623,7 @@
             <!-- These provide a resource or a service, or only order the build. -->
             <ignoredUnusedDeclaredDependencies>
               <dependency>io.sunder:sunder-node</dependency>
-              <dependency>io.sunder:sunder-target-broker</dependency>
+              <dependency>io.sunder:*:pom</dependency>
               <dependency>eu.maveniverse.maven.mima.runtime</dependency>
               <dependency>com.deque.html.axe-core</dependency>
             </ignoredUnusedDeclaredDependencies>
