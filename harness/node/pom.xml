@@ -51,6 +51,16 @@
             <goals>
               <goal>jar</goal>
             </goals>
+            <configuration>
+              <!-- Its bytes are part of the checksum of a build, so they must not depend on the JDK or its zlib. -->
+              <archive>
+                <compress>false</compress>
+                <addMavenDescriptor>false</addMavenDescriptor>
+                <manifest>
+                  <addDefaultEntries>false</addDefaultEntries>
+                </manifest>
+              </archive>
+            </configuration>
           </execution>
         </executions>
       </plugin>
