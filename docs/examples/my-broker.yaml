@@ -1,6 +1,6 @@
 # A target file for a replicated broker with a controller. It starts the built-in broker like any third-party broker.
 # Node ids start at 0 here, but scenarios still refer to the first broker as 1.
-# In a checkout, run "./sunder broker --build" first.
+# In a checkout, run "./sunder broker --build" first, and after each change of the broker.
 name: my-broker
 ids: {from: 0}
 ports: {kafka: client, direct: direct, internal: peer}
