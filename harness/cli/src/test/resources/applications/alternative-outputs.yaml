@@ -2,7 +2,6 @@
 # exit: 254
 # says: If they are alternatives
 name: alternative-outputs
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 topics: [{name: orders-dlt, replication-factor: 1}]

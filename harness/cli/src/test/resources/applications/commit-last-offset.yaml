@@ -2,7 +2,6 @@
 # exit: 0
 # says: are behind the results
 name: commit-last-offset
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -3,7 +3,6 @@
 # says: conflicting-result
 # says: and its duplicate is
 name: conflicting-duplicates-forbidden
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

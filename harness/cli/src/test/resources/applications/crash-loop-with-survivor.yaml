@@ -3,7 +3,6 @@
 # says: application-stall
 # says: exited with status 3
 name: crash-loop-with-survivor
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -4,7 +4,6 @@
 # says: exited with status 1
 # says: JSONDecodeError
 name: crash-loop
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

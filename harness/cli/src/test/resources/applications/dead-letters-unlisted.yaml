@@ -2,7 +2,6 @@
 # exit: 1
 # says: set 'dead-letters: orders-dlt'
 name: dead-letters-unlisted
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 topics: [{name: orders-dlt, replication-factor: 1}]

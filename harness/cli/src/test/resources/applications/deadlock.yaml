@@ -3,7 +3,6 @@
 # says: application-stall
 # says: did not advance
 name: deadlock
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -4,7 +4,6 @@
 # says: invoices: the application accepted input
 # says: was killed
 name: dual-write
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

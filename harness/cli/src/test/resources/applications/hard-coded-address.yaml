@@ -3,7 +3,6 @@
 # says: VALID
 # says: instance-2 was killed
 name: hard-coded-address
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

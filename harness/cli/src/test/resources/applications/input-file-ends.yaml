@@ -2,7 +2,6 @@
 # exit: 2
 # says: the input file ended
 name: input-file-ends
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 time-limit: 30s

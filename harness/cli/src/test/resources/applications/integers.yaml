@@ -2,7 +2,6 @@
 # exit: 0
 # says: VALID
 name: integers
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -2,7 +2,6 @@
 # exit: 2
 # says: only dead letters
 name: only-dead-letters
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

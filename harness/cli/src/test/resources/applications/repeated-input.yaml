@@ -3,7 +3,6 @@
 # says: duplicate-result
 # says: the input was repeated
 name: repeated-input
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -2,7 +2,6 @@
 # exit: 2
 # says: connection refused
 name: results-pipe-fails
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

@@ -3,7 +3,6 @@
 # says: lost-result
 # says: audit: instance 1 committed
 name: second-output-lost
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

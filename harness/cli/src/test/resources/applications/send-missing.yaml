@@ -2,7 +2,6 @@
 # exit: 254
 # says: the command of 'send' exited with status 127
 name: send-missing
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

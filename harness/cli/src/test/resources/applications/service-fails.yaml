@@ -3,7 +3,6 @@
 # says: the service db exited with status 4
 # says: no space left
 name: service-fails
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

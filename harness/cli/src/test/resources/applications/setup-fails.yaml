@@ -2,7 +2,6 @@
 # exit: 254
 # says: the command of 'setup' exited with status 1: syntax error
 name: setup-fails
-target: target-broker
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
 workload:

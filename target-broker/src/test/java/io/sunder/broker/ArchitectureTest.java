@@ -36,14 +36,6 @@ class ArchitectureTest {
                 .definedBy("io.sunder.broker.network")
                 .layer("quorum")
                 .definedBy("io.sunder.broker.quorum")
-                .layer("group")
-                .definedBy("io.sunder.broker.group")
-                .layer("transaction")
-                .definedBy("io.sunder.broker.transaction")
-                .layer("junit")
-                .definedBy("io.sunder.broker.junit")
-                .layer("coordinator")
-                .definedBy("io.sunder.broker.coordinator")
                 .layer("server")
                 .definedBy("io.sunder.broker.server")
                 .layer("main")
@@ -60,25 +52,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("replica")
                 .whereLayer("quorum")
                 .mayOnlyAccessLayers("controller", "defect", "log", "network", "replica")
-                .whereLayer("group")
-                .mayOnlyAccessLayers("replica")
-                .whereLayer("transaction")
-                .mayOnlyAccessLayers("replica")
-                .whereLayer("junit")
-                .mayOnlyAccessLayers("server")
-                .whereLayer("coordinator")
-                .mayOnlyAccessLayers("group", "log", "network", "replica", "transaction")
                 .whereLayer("server")
-                .mayOnlyAccessLayers(
-                        "controller",
-                        "coordinator",
-                        "defect",
-                        "group",
-                        "log",
-                        "network",
-                        "quorum",
-                        "replica",
-                        "transaction")
+                .mayOnlyAccessLayers("controller", "defect", "log", "network", "quorum", "replica")
                 .whereLayer("main")
                 .mayOnlyAccessLayers("server")
                 .check(CLASSES);
@@ -99,43 +74,12 @@ class ArchitectureTest {
     void handlersReachDiskAndNetworkOnlyThroughTheirOwnPackages() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.sunder.broker.coordinator..", "io.sunder.broker.quorum..")
+                .resideInAPackage("io.sunder.broker.quorum..")
                 .and()
                 .doNotHaveSimpleName("MetadataLog")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.nio.file..", "java.nio.channels..", "io.sunder.broker.server..")
-                .check(CLASSES);
-    }
-
-    @Test
-    void coordinatorsArePureAndUseOnlyKafkasRecordClasses() {
-        classes()
-                .that()
-                .resideInAnyPackage("io.sunder.broker.group..", "io.sunder.broker.transaction..")
-                .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        "io.sunder.broker.group..",
-                        "java.lang..",
-                        "java.nio",
-                        "java.util..",
-                        "org.apache.kafka.common..",
-                        "org.apache.kafka.coordinator.*.generated..",
-                        "io.sunder.broker.transaction..",
-                        "io.sunder.broker.replica..",
-                        "com.google.re2j",
-                        "org.jspecify..")
-                .check(CLASSES);
-        noClasses()
-                .that()
-                .resideInAnyPackage("io.sunder.broker.group..", "io.sunder.broker.transaction..")
-                .should()
-                .callMethod(System.class, "nanoTime")
-                .orShould()
-                .callMethod(System.class, "currentTimeMillis")
-                .orShould()
-                .callMethod(java.util.UUID.class, "randomUUID")
                 .check(CLASSES);
     }
 

@@ -39,21 +39,19 @@ final class BatchValidation {
     /**
      * Validates and returns a producer's batch. There must be exactly one batch, with magic 2, a valid CRC and size,
      * consecutive offsets, and timestamps in the allowed range. It needs keys if the log is compacted, and a sequence
-     * if it has a producer id. Only a coordinator may write control batches.
+     * if it has a producer id. It must not be part of a transaction.
      */
-    static MutableRecordBatch fromProducer(
-            MemoryRecords records, boolean fromCoordinator, LogConfig config, long nowMs) {
+    static MutableRecordBatch fromProducer(MemoryRecords records, LogConfig config, long nowMs) {
         MutableRecordBatch batch = onlyBatch(records);
         requireMagic2(batch);
         checkSize(batch, config);
         batch.ensureValid();
-        if (fromCoordinator) {
-            return batch;
-        }
         if (batch.isControlBatch()) {
             throw new InvalidRecordException("clients may not write control batches");
         }
-
+        if (batch.isTransactional()) {
+            throw new InvalidRecordException("this broker does not support transactions");
+        }
         if (batch.hasProducerId() && batch.baseSequence() < 0) {
             throw new InvalidRecordException("batch of producer " + batch.producerId() + " without a sequence");
         }

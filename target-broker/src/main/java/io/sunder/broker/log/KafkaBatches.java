@@ -16,18 +16,11 @@ import org.apache.kafka.common.record.internal.Records;
  * Kafka record batches: either bytes received from the network, or a slice of a log file that stays open for at least
  * {@code file.delete.delay.ms}. A slice starts with the batch that contains the requested offset, so its first record
  * may precede that offset. As clients expect, the size limit may cut off the last batch.
- *
- * @param fromCoordinator whether a coordinator wrote the batches; they may then be markers and have no sequence
  */
-public record KafkaBatches(Records records, boolean fromCoordinator) implements LogSlice {
+public record KafkaBatches(Records records) implements LogSlice {
     static final KafkaBatches NONE = new KafkaBatches(MemoryRecords.EMPTY);
     /** Up to this size, copying is cheaper than a separate zero-copy transfer. */
     private static final int MAX_COPY_BYTES = 32 << 10;
-
-    /** Wraps batches from a client, a leader or a log. */
-    public KafkaBatches(Records records) {
-        this(records, false);
-    }
 
     /** Returns the records for a response: a copy if they are small, otherwise a view of the file. */
     public Records forResponse() {

@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log compaction: keeps the last record of each key and removes the records of aborted transactions. Like Kafka's
- * cleaner, it builds an offset map from the dirty segments and then rewrites each sealed segment. Transaction markers
- * are always retained: a reader that missed one would treat aborted records as committed, or vice versa (KAFKA-13727).
+ * Log compaction: keeps the last record of each key. Like Kafka's cleaner, it builds an offset map from the dirty
+ * segments and then rewrites each sealed segment.
  *
  * <p>The cleaner reads one megabyte at a time so that it does not block the log. A truncation aborts the current round.
  */
@@ -49,13 +48,13 @@ final class LogCleaner {
         truncated = true;
     }
 
-    void clean(PartitionLog log, long lastStableOffset, long nowMs) throws IOException {
+    void clean(PartitionLog log, long highWatermark, long nowMs) throws IOException {
         LogConfig.Cleanup settings = log.config().cleanup();
         List<Segment> cleanable;
         List<Segment> dirty;
         synchronized (log) {
             truncated = false;
-            cleanable = segments.before(lastStableOffset).stream()
+            cleanable = segments.before(highWatermark).stream()
                     .takeWhile(segment ->
                             settings.minLagMs() == 0 || nowMs - segment.largestTimestampMs() >= settings.minLagMs())
                     .toList();
@@ -94,8 +93,6 @@ final class LogCleaner {
         /** The offset up to which the offset map is built. Later records are left unchanged. */
         private long end = cleanEnd;
 
-        private boolean inAbortedBatch;
-
         CleaningRound(PartitionLog log, long nowMs) {
             super(nowMs, log.config().cleanup().deleteRetentionMs());
             this.log = log;
@@ -133,9 +130,7 @@ final class LogCleaner {
                 for (RecordBatch batch : part.batches()) {
                     if (batch.baseOffset() >= end && offsetMapBytes < MAX_OFFSET_MAP_BYTES) {
                         end = batch.nextOffset();
-                        if (!batch.isControlBatch() && !isAborted(batch)) {
-                            batch.forEach(this::addToOffsetMap);
-                        }
+                        batch.forEach(this::addToOffsetMap);
                     }
                 }
             }
@@ -146,12 +141,6 @@ final class LogCleaner {
                     && lastOffsets.put(ByteBuffer.wrap(Utils.toArray(record.key())), record.offset()) == null) {
                 offsetMapBytes += record.keySize() + ENTRY_OVERHEAD_BYTES;
             }
-        }
-
-        private boolean isAborted(RecordBatch batch) {
-            return batch.isTransactional()
-                    && log.aborted(batch.baseOffset(), batch.nextOffset()).stream()
-                            .anyMatch(range -> range.producerId() == batch.producerId());
         }
 
         private void rewrite(Segment segment) throws IOException {
@@ -193,7 +182,7 @@ final class LogCleaner {
             ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
             batch.writeTo(bytes);
             ByteBuffer before = bytes.duplicate().flip();
-            if (!batch.isControlBatch() && batch.baseOffset() < end) {
+            if (batch.baseOffset() < end) {
                 bytes = MemoryRecords.readableRecords(bytes.flip())
                         .filterTo(
                                 this,
@@ -209,7 +198,6 @@ final class LogCleaner {
         /** Retains an empty batch if it holds a producer's last sequence or marks the end of the cleaned range. */
         @Override
         protected RecordFilter.BatchRetentionResult checkBatchRetention(RecordBatch batch) {
-            inAbortedBatch = isAborted(batch);
             boolean needed = batch.nextOffset() == end
                     || log.producer(batch.producerId()).lastOffset() == batch.lastOffset();
             return new RecordFilter.BatchRetentionResult(
@@ -221,8 +209,7 @@ final class LogCleaner {
         protected boolean shouldRetainRecord(RecordBatch batch, Record record) {
             boolean expiredTombstone =
                     !record.hasValue() && currentTime >= batch.deleteHorizonMs().orElse(Long.MAX_VALUE);
-            return !inAbortedBatch
-                    && !expiredTombstone
+            return !expiredTombstone
                     && record.hasKey()
                     && record.offset() >= lastOffsets.getOrDefault(record.key(), -1L);
         }

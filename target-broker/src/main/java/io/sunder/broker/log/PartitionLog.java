@@ -3,7 +3,6 @@ package io.sunder.broker.log;
 import io.sunder.broker.defect.Defect;
 import io.sunder.broker.log.ProducerStates.ProducerBatch;
 import io.sunder.broker.log.ProducerStates.ProducerState;
-import io.sunder.broker.log.TransactionIndex.AbortedRange;
 import io.sunder.broker.replica.LeaderEpochs;
 import io.sunder.broker.replica.ReplicaLog;
 import io.sunder.broker.replica.ReplicaLog.Appended;
@@ -148,14 +147,13 @@ public final class PartitionLog implements ReplicaLog {
         return guarded("append to", () -> {
             MemoryRecords records = rebased(sent);
             long nowMs = clock.getAsLong();
-            boolean fromCoordinator = ((KafkaBatches) sent).fromCoordinator();
-            MutableRecordBatch batch = BatchValidation.fromProducer(records, fromCoordinator, config, nowMs);
-            Optional<ProducerBatch> earlier = fromCoordinator ? Optional.empty() : producers.duplicateOf(batch);
+            MutableRecordBatch batch = BatchValidation.fromProducer(records, config, nowMs);
+            Optional<ProducerBatch> earlier = producers.duplicateOf(batch);
             if (earlier.isPresent()) {
                 ProducerBatch first = earlier.get();
                 return new Appended(first.firstOffset(), first.lastOffset(), logAppendTime(first.timestampMs()), true);
             }
-            producers.check(batch, fromCoordinator);
+            producers.check(batch);
             BatchValidation.checkEpoch(leaderEpoch, epochs.latest().orElse(-1), config.behaviour());
             BatchValidation.assignOffsets(batch, endOffset(), leaderEpoch, config, nowMs);
             append(records.slice(0, batch.sizeInBytes()), List.of(batch));
@@ -219,7 +217,7 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     private void roll(long baseOffset) throws IOException {
-        producers.snapshot(segments.end());
+        producers.snapshot(endOffset());
         segments.roll(baseOffset, clock.getAsLong());
     }
 
@@ -402,37 +400,18 @@ public final class PartitionLog implements ReplicaLog {
     }
 
     /** Returns the state of a producer; see {@link ProducerState#isUnknown}. */
-    public synchronized ProducerState producer(long id) {
+    synchronized ProducerState producer(long id) {
         return producers.stateOf(id);
     }
 
-    @Override
-    public synchronized long lastStableOffset(long highWatermark) {
-        return Math.max(startOffset(), producers.transactions().lastStableOffset(highWatermark));
-    }
-
-    /** Returns the aborted transactions that overlap the batches read from an offset. */
-    public synchronized List<AbortedRange> abortedIn(KafkaBatches read, long fromOffset) {
-        if (!producers.transactions().hasAbortedFrom(fromOffset)) {
-            return List.of();
-        }
-        return aborted(
-                fromOffset,
-                read.records().lastBatch().map(RecordBatch::nextOffset).orElse(0L));
-    }
-
-    synchronized List<AbortedRange> aborted(long from, long to) {
-        return producers.transactions().aborted(from, to);
-    }
-
     /**
-     * Compacts the sealed segments below the last stable offset, if compaction is due. Only flushed segments are
+     * Compacts the sealed segments below the high watermark, if compaction is due. Only flushed segments are
      * compacted; otherwise a power loss could lose a key's new value after the old one was removed. Appends can run
      * concurrently, but only one thread may compact at a time.
      */
-    public void compact(long lastStableOffset) {
+    public void compact(long highWatermark) {
         if (config.cleanup().compacts()) {
-            run("compact", () -> cleaner.clean(this, Math.min(lastStableOffset, recoveryPoint), clock.getAsLong()));
+            run("compact", () -> cleaner.clean(this, Math.min(highWatermark, recoveryPoint), clock.getAsLong()));
         }
     }
 
@@ -442,7 +421,7 @@ public final class PartitionLog implements ReplicaLog {
             run("close", () -> {
                 segments.active().seal();
                 flushFiles();
-                producers.snapshot(segments.end());
+                producers.snapshot(endOffset());
                 new LeaderEpochFile(directory, config.behaviour()).write(epochs.entries());
                 segments.closeFiles();
             });

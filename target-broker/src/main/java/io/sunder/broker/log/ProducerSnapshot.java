@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.Crc32C;
 
 /**
@@ -30,24 +29,20 @@ final class ProducerSnapshot {
     private static final int HEADER_BYTES = 10;
     private static final int CRC_START_POSITION = 6;
     private static final int ENTRY_BYTES = 46;
-    private static final ProducerBatch NO_BATCH =
-            new ProducerBatch(RecordBatch.NO_SEQUENCE, RecordBatch.NO_SEQUENCE, -1, 0, RecordBatch.NO_TIMESTAMP);
+    private static final int NO_COORDINATOR_EPOCH = -1;
+    private static final long NO_OPEN_TRANSACTION = -1;
 
     private ProducerSnapshot() {}
 
     static void write(Path path, Collection<ProducerState> producers) throws IOException {
         int entries = producers.stream()
-                .mapToInt(producer -> entries(producer).size())
+                .mapToInt(producer -> producer.batches().size())
                 .sum();
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES);
         bytes.putShort(VERSION).putInt(0).putInt(entries);
-        producers.forEach(producer -> entries(producer).forEach(batch -> put(bytes, producer, batch)));
+        producers.forEach(producer -> producer.batches().forEach(batch -> put(bytes, producer, batch)));
         bytes.putInt(2, (int) checksum(bytes.array()));
         LogFiles.replace(path, bytes.array());
-    }
-
-    private static List<ProducerBatch> entries(ProducerState producer) {
-        return producer.batches().isEmpty() ? List.of(NO_BATCH) : producer.batches();
     }
 
     private static void put(ByteBuffer bytes, ProducerState producer, ProducerBatch batch) {
@@ -57,8 +52,8 @@ final class ProducerSnapshot {
                 .putLong(batch.lastOffset())
                 .putInt(batch.offsetDelta())
                 .putLong(producer.lastTimestampMs())
-                .putInt(producer.coordinatorEpoch())
-                .putLong(producer.transactionStart());
+                .putInt(NO_COORDINATOR_EPOCH)
+                .putLong(NO_OPEN_TRANSACTION);
     }
 
     /** Reads a snapshot. Throws if its version, checksum or length is invalid. */
@@ -92,15 +87,13 @@ final class ProducerSnapshot {
         long lastOffset = bytes.getLong();
         int offsetDelta = bytes.getInt();
         long timestampMs = bytes.getLong();
-        int coordinatorEpoch = bytes.getInt();
-        long transactionStart = bytes.getLong();
+        bytes.getInt(); // the coordinator epoch
+        bytes.getLong(); // the first offset of the open transaction
         List<ProducerBatch> batches = new ArrayList<>(before.getOrDefault(producerId, ProducerState.unknown(producerId))
                 .batches());
-        if (lastSequence != RecordBatch.NO_SEQUENCE) {
-            int firstSequence = DefaultRecordBatch.decrementSequence(lastSequence, offsetDelta);
-            batches.add(new ProducerBatch(firstSequence, lastSequence, lastOffset, offsetDelta, timestampMs));
-        }
-        return new ProducerState(producerId, epoch, batches, coordinatorEpoch, timestampMs, transactionStart, -1);
+        int firstSequence = DefaultRecordBatch.decrementSequence(lastSequence, offsetDelta);
+        batches.add(new ProducerBatch(firstSequence, lastSequence, lastOffset, offsetDelta, timestampMs));
+        return new ProducerState(producerId, epoch, batches, timestampMs);
     }
 
     private static long checksum(byte[] content) {

@@ -12,23 +12,18 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
-import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
-import org.apache.kafka.common.errors.TransactionCoordinatorFencedException;
-import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state of a log's idempotent producers and their transactions, with snapshots on disk. Not thread-safe. */
+/** The state of a log's idempotent producers, with snapshots on disk. Not thread-safe. */
 public final class ProducerStates {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProducerStates.class);
 
     private final Path directory;
     private final Behaviour behaviour;
-    private final TransactionIndex transactions;
     private final Map<Long, ProducerState> producers = new HashMap<>();
 
     /** Whether state may have been lost or expired, so that an unknown producer may have written to this log. */
@@ -37,11 +32,6 @@ public final class ProducerStates {
     ProducerStates(Path directory, Behaviour behaviour) {
         this.directory = directory;
         this.behaviour = behaviour;
-        this.transactions = new TransactionIndex(directory);
-    }
-
-    TransactionIndex transactions() {
-        return transactions;
     }
 
     Map<Long, ProducerState> all() {
@@ -65,11 +55,9 @@ public final class ProducerStates {
      * (KIP-360). A known producer must continue its sequence, or start a new epoch with sequence 0.
      *
      * @throws InvalidProducerEpochException if the producer has written with a newer epoch
-     * @throws OutOfOrderSequenceException if the sequence is not the next one; not checked for a coordinator's batches
-     * @throws TransactionCoordinatorFencedException if the batch is a marker and a newer coordinator has written one
-     * @throws InvalidTxnStateException if the batch is not transactional and its producer has an open transaction
+     * @throws OutOfOrderSequenceException if the sequence is not the next one
      */
-    void check(RecordBatch batch, boolean fromCoordinator) {
+    void check(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return;
         }
@@ -78,17 +66,10 @@ public final class ProducerStates {
             throw new InvalidProducerEpochException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": the last seen epoch is " + state.epoch());
         }
-        if (batch.isControlBatch() && marker(batch).coordinatorEpoch() < state.coordinatorEpoch()) {
-            throw new TransactionCoordinatorFencedException(
-                    "fenced by the coordinator with epoch " + state.coordinatorEpoch());
-        }
-        if (state.inTransaction() && !batch.isTransactional()) {
-            throw new InvalidTxnStateException("producer " + batch.producerId() + " has an open transaction");
-        }
         boolean inOrder = batch.producerEpoch() == state.epoch()
                 ? state.isNext(batch.baseSequence())
                 : (state.isUnknown() && stateMayBeLost) || batch.baseSequence() == 0;
-        if (!inOrder && !fromCoordinator) {
+        if (!inOrder) {
             throw new OutOfOrderSequenceException("producer " + batch.producerId() + " with epoch "
                     + batch.producerEpoch() + ": sequence " + batch.baseSequence() + " follows " + state.lastSequence()
                     + " of epoch " + state.epoch());
@@ -97,25 +78,9 @@ public final class ProducerStates {
 
     /** Updates the state with an appended batch. */
     void update(RecordBatch batch) {
-        if (!batch.hasProducerId()) {
-            return;
+        if (batch.hasProducerId()) {
+            producers.put(batch.producerId(), stateOf(batch.producerId()).after(batch));
         }
-        ProducerState before = stateOf(batch.producerId());
-        ProducerState after = before.after(batch);
-        producers.put(batch.producerId(), after);
-        if (after.inTransaction()) {
-            transactions.started(after.transactionStart());
-        } else if (before.inTransaction()) {
-            transactions.ended(
-                    batch.producerId(),
-                    before.transactionStart(),
-                    batch.baseOffset(),
-                    marker(batch).controlType() == ControlRecordType.COMMIT);
-        }
-    }
-
-    private static EndTransactionMarker marker(RecordBatch batch) {
-        return EndTransactionMarker.deserialize(batch.iterator().next());
     }
 
     /** Removes all state, in memory and on disk. */
@@ -123,23 +88,21 @@ public final class ProducerStates {
         stateMayBeLost = true;
         producers.clear();
         deleteSnapshotsAfter(-1);
-        transactions.load(0);
     }
 
     void expire(long nowMs, long expirationMs) {
         stateMayBeLost |=
-                producers.values().removeIf(p -> !p.inTransaction() && nowMs - p.lastTimestampMs() >= expirationMs);
+                producers.values().removeIf(p -> nowMs - p.lastTimestampMs() >= expirationMs);
     }
 
     /** Removes producers whose last batch is below the log start offset. Used only by the defect KAFKA-7190. */
     void removeBefore(long startOffset) {
-        stateMayBeLost |= producers.values().removeIf(p -> !p.inTransaction() && p.lastOffset() < startOffset);
+        stateMayBeLost |= producers.values().removeIf(p -> p.lastOffset() < startOffset);
     }
 
     /** Durably writes a snapshot of the state at the log end offset. */
-    void snapshot(Segments.End end) throws IOException {
-        transactions.write(end.segment().baseOffset());
-        ProducerSnapshot.write(LogFiles.file(directory, end.offset(), LogFiles.SNAPSHOT), producers.values());
+    void snapshot(long endOffset) throws IOException {
+        ProducerSnapshot.write(LogFiles.file(directory, endOffset, LogFiles.SNAPSHOT), producers.values());
     }
 
     /** Rebuilds the state from the newest readable snapshot within the log, then replays the later batches. */
@@ -147,10 +110,6 @@ public final class ProducerStates {
         long end = segments.end().offset();
         stateMayBeLost |= segments.firstBaseOffset() > 0;
         long from = load(segments.firstBaseOffset(), end, nowMs, expirationMs);
-        transactions.load(from);
-        producers.values().stream()
-                .filter(ProducerState::inTransaction)
-                .forEach(p -> transactions.started(p.transactionStart()));
         if (from >= end) {
             return;
         }
@@ -168,7 +127,7 @@ public final class ProducerStates {
             try {
                 List<ProducerState> stored = ProducerSnapshot.read(LogFiles.file(directory, offset, LogFiles.SNAPSHOT));
                 stored.stream()
-                        .filter(p -> p.inTransaction() || nowMs - p.lastTimestampMs() < expirationMs)
+                        .filter(p -> nowMs - p.lastTimestampMs() < expirationMs)
                         .forEach(p -> producers.put(p.producerId(), p));
                 stateMayBeLost |= producers.size() < stored.size();
                 return offset;
@@ -187,7 +146,6 @@ public final class ProducerStates {
     }
 
     void deleteSnapshotsBefore(long offset) throws IOException {
-        transactions.deleteBefore(offset);
         for (long stale : LogFiles.offsets(directory, LogFiles.SNAPSHOT).headSet(offset, false)) {
             delete(stale);
         }
@@ -202,19 +160,9 @@ public final class ProducerStates {
      *
      * @param epoch the producer epoch; -1 if unknown
      * @param batches the most recent batches of this epoch, oldest first
-     * @param coordinatorEpoch the coordinator epoch of the last transaction marker; -1 if there is none
      * @param lastTimestampMs the largest timestamp of the last batch
-     * @param transactionStart the first offset of the open transaction; -1 if there is none
-     * @param lastMarker the offset of the last marker; -1 if there was none since the snapshot was loaded
      */
-    public record ProducerState(
-            long producerId,
-            short epoch,
-            List<ProducerBatch> batches,
-            int coordinatorEpoch,
-            long lastTimestampMs,
-            long transactionStart,
-            long lastMarker) {
+    public record ProducerState(long producerId, short epoch, List<ProducerBatch> batches, long lastTimestampMs) {
 
         /**
          * Number of batches retained for deduplication. A connection can have five requests in flight, and after
@@ -230,14 +178,10 @@ public final class ProducerStates {
 
         static ProducerState unknown(long producerId) {
             return new ProducerState(
-                    producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), -1, RecordBatch.NO_TIMESTAMP, -1, -1);
+                    producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), RecordBatch.NO_TIMESTAMP);
         }
 
-        public boolean inTransaction() {
-            return transactionStart >= 0;
-        }
-
-        public boolean isUnknown() {
+        boolean isUnknown() {
             return epoch == RecordBatch.NO_PRODUCER_EPOCH;
         }
 
@@ -267,19 +211,9 @@ public final class ProducerStates {
             return sequence == last + 1L || (sequence == 0 && last == Integer.MAX_VALUE);
         }
 
-        /** Returns the state after a batch. A new epoch clears the retained batches. Markers have no sequence. */
+        /** Returns the state after a batch. A new epoch clears the retained batches. */
         ProducerState after(RecordBatch batch) {
             List<ProducerBatch> next = new ArrayList<>(batch.producerEpoch() == epoch ? batches : List.of());
-            if (batch.isControlBatch()) {
-                return new ProducerState(
-                        producerId,
-                        batch.producerEpoch(),
-                        next,
-                        marker(batch).coordinatorEpoch(),
-                        batch.maxTimestamp(),
-                        -1,
-                        batch.baseOffset());
-            }
             next.add(new ProducerBatch(
                     batch.baseSequence(),
                     batch.lastSequence(),
@@ -289,9 +223,8 @@ public final class ProducerStates {
             if (next.size() > NUM_BATCHES_TO_RETAIN) {
                 next.remove(0);
             }
-            long start = batch.isTransactional() && !inTransaction() ? batch.baseOffset() : transactionStart;
             return new ProducerState(
-                    producerId, batch.producerEpoch(), next, coordinatorEpoch, batch.maxTimestamp(), start, lastMarker);
+                    producerId, batch.producerEpoch(), next, batch.maxTimestamp());
         }
     }
 

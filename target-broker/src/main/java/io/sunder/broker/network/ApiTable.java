@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
-import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
-import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -19,11 +17,8 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 public final class ApiTable {
     private final Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
 
-    private final Map<String, Short> features;
-
-    /** Advertises the handlers plus ApiVersions, and the feature levels by which clients select a protocol. */
-    public ApiTable(Map<ApiKeys, RequestHandler> supported, Map<String, Short> features) {
-        this.features = Map.copyOf(features);
+    /** Advertises the handlers plus ApiVersions. */
+    public ApiTable(Map<ApiKeys, RequestHandler> supported) {
         handlers.putAll(supported);
         handlers.put(
                 ApiKeys.API_VERSIONS,
@@ -46,19 +41,6 @@ public final class ApiTable {
         ApiVersionsResponseData data = new ApiVersionsResponseData();
         if (!request.hasUnsupportedRequestVersion() && request.isValid()) {
             handlers.forEach((api, handler) -> data.apiKeys().add(version(api, handler)));
-            features.forEach((name, level) -> {
-                data.setFinalizedFeaturesEpoch(1);
-                data.supportedFeatures()
-                        .add(new SupportedFeatureKey()
-                                .setName(name)
-                                .setMinVersion(level)
-                                .setMaxVersion(level));
-                data.finalizedFeatures()
-                        .add(new FinalizedFeatureKey()
-                                .setName(name)
-                                .setMinVersionLevel(level)
-                                .setMaxVersionLevel(level));
-            });
             return new ApiVersionsResponse(data);
         }
         Errors error = request.hasUnsupportedRequestVersion() ? Errors.UNSUPPORTED_VERSION : Errors.INVALID_REQUEST;

@@ -1,10 +1,8 @@
 package io.sunder.broker.network;
 
 import io.sunder.broker.replica.BrokerNode;
-import io.sunder.broker.replica.CoordinatorLog;
 import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.Partition;
-import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.Replicas;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,14 +79,6 @@ public final class BrokerCore {
     /** Returns the error for a request to a partition that this broker does not lead. */
     public Errors notLeaderError(TopicPartition id) {
         return image().partition(id).isPresent() ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION;
-    }
-
-    /** Returns the internal topic partition for a group id or transactional id; empty if the topic does not exist. */
-    public Optional<PartitionRegistration> partitionOf(String topic, String key) {
-        int partitions = image().partitions(topic).size();
-        return partitions == 0
-                ? Optional.empty()
-                : image().partition(new TopicPartition(topic, CoordinatorLog.partitionOf(key, partitions)));
     }
 
     /** Resolves the name of a topic that a request identifies by name or by id. */

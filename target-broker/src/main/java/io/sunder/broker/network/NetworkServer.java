@@ -26,7 +26,7 @@ public final class NetworkServer implements AutoCloseable {
     private final int maxRequestBytes;
     private final long maxIdleMs;
     private final List<Channel> listening = new ArrayList<>();
-    private volatile ApiTable table = new ApiTable(Map.of(), Map.of());
+    private volatile ApiTable table = new ApiTable(Map.of());
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     /**

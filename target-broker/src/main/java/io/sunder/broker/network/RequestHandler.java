@@ -9,7 +9,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 /**
  * Handles the requests of one API.
  *
- * <p>The response may be delayed, for example by a long poll or a group rebalance. As in Kafka, later requests on the
+ * <p>The response may be delayed, for example by a long poll or by replication. As in Kafka, later requests on the
  * connection wait for it. If the stage completes exceptionally, the client receives the request's error response.
  */
 @FunctionalInterface

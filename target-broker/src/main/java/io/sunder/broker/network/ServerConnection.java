@@ -14,7 +14,6 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,12 +90,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuffer> {
             return true;
         }
         ApiKeys api = next.header().apiKey();
-        boolean orderedByItsHandler = switch (api) {
-            // A transactional write may wait for its coordinator before it is appended.
-            case PRODUCE -> ((ProduceRequest) next.request()).transactionalId() == null;
-            case ALTER_PARTITION, ADD_PARTITIONS_TO_TXN, WRITE_TXN_MARKERS -> true;
-            default -> false;
-        };
+        boolean orderedByItsHandler = api == ApiKeys.PRODUCE || api == ApiKeys.ALTER_PARTITION;
         return orderedByItsHandler
                 && inFlight.size() < MAX_IN_FLIGHT
                 && inFlight.peekLast().call.header().apiKey() == api;

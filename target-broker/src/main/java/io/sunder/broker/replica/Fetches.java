@@ -200,9 +200,7 @@ final class Fetches {
             return end;
         }
         long known = context.has(Defect.KAFKA_9835) ? end : partition.highWatermark();
-        long visible = partition.leader().map(LeaderState::visibleEnd).orElse(known);
-        boolean onlyDecided = call.readCommitted() && !context.has(Defect.KAFKA_9807);
-        return onlyDecided ? partition.log().lastStableOffset(visible) : visible;
+        return partition.leader().map(LeaderState::visibleEnd).orElse(known);
     }
 
     private boolean throttled(Partition partition, FetchCall call) {

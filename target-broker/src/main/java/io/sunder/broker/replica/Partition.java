@@ -56,11 +56,6 @@ public final class Partition {
         return highWatermark;
     }
 
-    /** Returns the local last stable offset. All transactions below it are decided. */
-    public long lastStableOffset() {
-        return log.lastStableOffset(highWatermark);
-    }
-
     /** Returns the prefix of log messages about this partition. */
     @Override
     public String toString() {

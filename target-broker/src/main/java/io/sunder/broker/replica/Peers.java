@@ -45,7 +45,6 @@ public interface Peers {
      * @param minBytes the number of available bytes at which the fetch completes
      * @param maxBytes the maximum response size; at least one batch is returned regardless
      * @param partitions the partitions to read, in order of priority
-     * @param readCommitted whether a consumer reads only up to the last stable offset
      */
     public record FetchCall(
             int replicaId,
@@ -53,8 +52,7 @@ public interface Peers {
             int maxWaitMs,
             int minBytes,
             int maxBytes,
-            List<FetchCall.Part> partitions,
-            boolean readCommitted) {
+            List<FetchCall.Part> partitions) {
         /** The replica id of a consumer. */
         public static final int CONSUMER = -1;
 
@@ -64,17 +62,6 @@ public interface Peers {
         /** Copies the list. */
         public FetchCall {
             partitions = List.copyOf(partitions);
-        }
-
-        /** Creates a {@code read_uncommitted} request. */
-        public FetchCall(
-                int replicaId,
-                long replicaEpoch,
-                int maxWaitMs,
-                int minBytes,
-                int maxBytes,
-                List<FetchCall.Part> partitions) {
-            this(replicaId, replicaEpoch, maxWaitMs, minBytes, maxBytes, partitions, false);
         }
 
         /** Returns whether the request is from a follower. */

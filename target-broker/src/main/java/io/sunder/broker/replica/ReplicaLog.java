@@ -15,11 +15,6 @@ public interface ReplicaLog {
     /** Returns the log end offset (LEO): the offset of the next record. */
     long endOffset();
 
-    /** Returns the last stable offset: the start of the first undecided transaction, at most the high watermark. */
-    default long lastStableOffset(long highWatermark) {
-        return highWatermark;
-    }
-
     /** Returns the base offset of the active segment. */
     long activeSegmentStart();
 

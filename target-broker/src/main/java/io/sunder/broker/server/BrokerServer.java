@@ -1,11 +1,6 @@
 package io.sunder.broker.server;
 
 import io.netty.channel.EventLoopGroup;
-import io.sunder.broker.coordinator.CoordinatorApis;
-import io.sunder.broker.coordinator.LocalGroups;
-import io.sunder.broker.coordinator.LocalTransactions;
-import io.sunder.broker.group.GroupCoordinator;
-import io.sunder.broker.group.GroupCoordinator.GroupClock;
 import io.sunder.broker.log.DiskLogs;
 import io.sunder.broker.log.LogConfig;
 import io.sunder.broker.log.LogDirectory;
@@ -28,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -36,14 +30,13 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running broker: its listeners, core thread, log directory and coordinators. */
+/** A running broker: its listeners, core thread and log directory. */
 final class BrokerServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerServer.class);
     private static final long TICK_MS = 10;
@@ -70,8 +63,6 @@ final class BrokerServer implements AutoCloseable {
     private final LeaderClient leaders;
     private final BrokerNode node;
     private final BrokerCore core;
-    private final LocalGroups groups;
-    private final LocalTransactions transactions;
     private final Housekeeping housekeeping;
     private final BrokerMetrics metrics;
     private final List<Endpoint> advertisedEndpoints = new ArrayList<>();
@@ -109,17 +100,6 @@ final class BrokerServer implements AutoCloseable {
                 LoggerFactory.getLogger(Replicas.class));
         this.core = new BrokerCore(thread, node);
         this.metrics = new BrokerMetrics(core);
-        this.groups = new LocalGroups(
-                core,
-                new GroupCoordinator(
-                        settings.groups(),
-                        new SystemClock(),
-                        () -> UUID.randomUUID().toString(),
-                        () -> image().partitions(Topic.GROUP_METADATA_TOPIC_NAME)
-                                .size()),
-                settings.number("offsets.commit.timeout.ms", 5000));
-        this.transactions = new LocalTransactions(
-                groups, settings.transactions(), leaders::sendRequest, new ProducerIds(core, controller)::next);
         this.housekeeping = new Housekeeping(directory, core, settings, onFatalError);
     }
 
@@ -192,7 +172,7 @@ final class BrokerServer implements AutoCloseable {
 
     /** Starts serving requests. Called once the broker is unfenced and has caught up with the metadata. */
     private void serve() {
-        network.accept(new ApiTable(handlers(), settings.features()));
+        network.accept(new ApiTable(handlers()));
 
         settings.warnings().forEach(LOG::warn);
         LOG.info(
@@ -204,26 +184,24 @@ final class BrokerServer implements AutoCloseable {
     }
 
     private Map<ApiKeys, RequestHandler> handlers() {
-        TopicCreation creation = new TopicCreation(settings.nodeId(), settings.internalTopics(), controller);
+        TopicCreation creation = new TopicCreation(settings.nodeId(), controller);
         OffsetQueries offsets = new OffsetQueries(core);
         MetadataHandler metadata = new MetadataHandler(core, directory.meta(), settings.autoCreateTopics(), creation);
         DescribeHandlers describe = new DescribeHandlers(core, directory, settings.all(), settings.logDefaults());
         int maxFetchBytes = settings.number("fetch.max.bytes", 55 << 20);
         Map<ApiKeys, RequestHandler> handlers = new EnumMap<>(ApiKeys.class);
-        handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core, transactions, settings.behaviour()));
+        handlers.put(ApiKeys.PRODUCE, new ProduceHandler(core));
         handlers.put(ApiKeys.FETCH, new FetchHandler(core, maxFetchBytes, settings.rackAwareReads(), metrics));
         handlers.put(ApiKeys.LIST_OFFSETS, core.handler(offsets::list));
         handlers.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, core.handler(offsets::epochEnds));
         handlers.put(ApiKeys.METADATA, core.handler(metadata::handle));
-        handlers.put(ApiKeys.FIND_COORDINATOR, core.handler(new FindCoordinatorHandler(core, creation)::handle));
+        handlers.put(ApiKeys.INIT_PRODUCER_ID, core.asyncHandler(new ProducerIds(core, controller)::init));
         handlers.put(ApiKeys.DELETE_RECORDS, core.asyncHandler(new LogRequests(core)::deleteRecords));
         handlers.put(ApiKeys.DESCRIBE_PRODUCERS, core.handler(new LogRequests(core)::describeProducers));
         handlers.put(ApiKeys.DESCRIBE_CLUSTER, core.handler(describe::cluster));
         handlers.put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, core.handler(describe::topicPartitions));
         handlers.put(ApiKeys.DESCRIBE_CONFIGS, core.handler(describe::configs));
         handlers.put(ApiKeys.DESCRIBE_LOG_DIRS, core.handler(describe::logDirs));
-        handlers.putAll(CoordinatorApis.of(
-                groups, transactions, call -> creation.createAsync(call, List.of(Topic.GROUP_METADATA_TOPIC_NAME))));
         FORWARDED.forEach(
                 api -> handlers.put(api, call -> controller.forward(call).thenApply(Optional::of)));
         return handlers;
@@ -264,7 +242,7 @@ final class BrokerServer implements AutoCloseable {
         Threads.shutdown(peerLoops);
     }
 
-    /** Drives the broker's state machine and its coordinators on the core thread. */
+    /** Drives the broker's state machine on the core thread. */
     private final class Machine implements CoreThread.Machine {
         private final Consumer<Throwable> onFatalError;
         private boolean served;
@@ -290,8 +268,6 @@ final class BrokerServer implements AutoCloseable {
         @Override
         public void tick() {
             node.tick();
-            groups.tick();
-            transactions.tick();
             if (node.shouldShutDown()) {
                 shutdownAllowed.countDown();
             }
@@ -306,19 +282,6 @@ final class BrokerServer implements AutoCloseable {
         public long nanosToNextTick() {
             long nextMs = Math.min(TICK_MS, node.replicas().nextDeadlineMs() - Time.SYSTEM.hiResClockMs());
             return TimeUnit.MILLISECONDS.toNanos(Math.max(1, nextMs));
-        }
-    }
-
-    /** The system clocks, for the group coordinator. */
-    private static final class SystemClock implements GroupClock {
-        @Override
-        public long nowMs() {
-            return Time.SYSTEM.hiResClockMs();
-        }
-
-        @Override
-        public long wallMs() {
-            return System.currentTimeMillis();
         }
     }
 }

@@ -10,7 +10,6 @@ import io.sunder.broker.quorum.MetadataLog;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -58,7 +57,7 @@ final class ControllerServer implements AutoCloseable {
         for (Endpoint endpoint : settings.listeners().controller()) {
             ports.add(network.bind(endpoint));
         }
-        network.accept(new ApiTable(ControllerApis.of(controller, partitions, replicas), Map.of()));
+        network.accept(new ApiTable(ControllerApis.of(controller, partitions, replicas)));
         ScheduledFuture<?> unused = background.scheduleWithFixedDelay(log::housekeep, 1, 1, TimeUnit.SECONDS);
         LOG.info(
                 "Controller {} of cluster {} is listening on ports {} in epoch {}, at metadata offset {}",

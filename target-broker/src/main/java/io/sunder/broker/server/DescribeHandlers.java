@@ -17,7 +17,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -125,7 +124,6 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
         boolean exists = core.image().topics().containsKey(name);
         DescribeTopicPartitionsResponseTopic response = new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
-                .setIsInternal(Topic.isInternal(name))
                 .setErrorCode((exists ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION).code());
         return exists ? response.setTopicId(core.image().topics().get(name)) : response;
     }

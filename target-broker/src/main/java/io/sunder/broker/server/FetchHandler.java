@@ -1,7 +1,6 @@
 package io.sunder.broker.server;
 
 import io.sunder.broker.log.KafkaBatches;
-import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
@@ -18,7 +17,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -91,14 +89,10 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
                 respondNow ? 0 : request.maxWait(),
                 request.minBytes(),
                 Math.min(request.maxBytes(), maxBytes),
-                parts,
-                !request.isFromFollower() && request.isolationLevel() == IsolationLevel.READ_COMMITTED);
+                parts);
         core.replicas().fetch(call, reply -> {
             try {
                 fill(slots, reply);
-                for (int i = 0; i < slots.size(); i++) {
-                    addTransactionState(call, parts.get(i), slots.get(i));
-                }
                 metrics.recordFetch(request.isFromFollower(), sizeOf(slots));
                 future.complete(Optional.of(FetchResponse.of(data)));
             } catch (RuntimeException e) { // the log was deleted; do not throw into the core
@@ -131,7 +125,7 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
                 partition.preferredReplica(request.rackId(), requested.fetchOffset(), requested.currentLeaderEpoch());
         preferred.ifPresent(broker -> slot.setPreferredReadReplica(broker)
                 .setHighWatermark(partition.highWatermark())
-                .setLastStableOffset(partition.lastStableOffset())
+                .setLastStableOffset(partition.highWatermark())
                 .setLogStartOffset(partition.log().startOffset())
                 .setRecords(MemoryRecords.EMPTY));
         return preferred.isPresent();
@@ -143,28 +137,11 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
             PartitionData response = slot.next()
                     .setErrorCode(part.error().code())
                     .setHighWatermark(part.highWatermark())
+                    .setLastStableOffset(part.highWatermark()) // no transaction is ever open
                     .setLogStartOffset(part.logStartOffset())
                     .setRecords(
                             part.records() instanceof KafkaBatches stored ? stored.forResponse() : MemoryRecords.EMPTY);
             part.diverging().ifPresent(end -> response.setDivergingEpoch(diverging(end)));
-        }
-    }
-
-    /** Adds the last stable offset, and the aborted transactions that a read_committed consumer must skip. */
-    private void addTransactionState(FetchCall call, FetchCall.Part requested, PartitionData response) {
-        Optional<Partition> partition = core.replicas().partition(requested.id());
-        if (partition.isEmpty() || response.errorCode() != Errors.NONE.code()) {
-            return;
-        }
-        response.setLastStableOffset(partition.get().lastStableOffset());
-        if (call.readCommitted()) {
-            PartitionLog log = (PartitionLog) partition.get().log();
-            response.setAbortedTransactions(
-                    log.abortedIn(new KafkaBatches(FetchResponse.recordsOrFail(response)), requested.offset()).stream()
-                            .map(range -> new FetchResponseData.AbortedTransaction()
-                                    .setProducerId(range.producerId())
-                                    .setFirstOffset(range.firstOffset()))
-                            .toList());
         }
     }
 

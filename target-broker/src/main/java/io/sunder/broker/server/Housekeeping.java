@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -66,17 +65,17 @@ final class Housekeeping implements AutoCloseable {
     }
 
     void checkpoint() {
-        Map<TopicPartition, Long> highWatermarks = offsets(Partition::highWatermark);
+        Map<TopicPartition, Long> highWatermarks = highWatermarks();
         if (!highWatermarks.isEmpty()) {
             directory.checkpointHighWatermarks(highWatermarks);
         }
     }
 
-    private Map<TopicPartition, Long> offsets(Function<Partition, Long> offsetOf) {
+    private Map<TopicPartition, Long> highWatermarks() {
         try {
             return core.thread()
                     .submit(() ->
-                            core.replicas().partitions().stream().collect(Collectors.toMap(Partition::id, offsetOf)))
+                            core.replicas().partitions().stream().collect(Collectors.toMap(Partition::id, Partition::highWatermark)))
                     .toCompletableFuture()
                     .get(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -89,12 +88,12 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void enforceRetention() {
-        offsets(Partition::highWatermark)
+        highWatermarks()
                 .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.enforceRetention(offset)));
     }
 
     private void compact() {
-        offsets(Partition::lastStableOffset)
+        highWatermarks()
                 .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.compact(offset)));
     }
 

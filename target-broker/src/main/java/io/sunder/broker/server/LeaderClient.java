@@ -15,14 +15,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -32,8 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker's client for other brokers, with one connection per broker for fetching and separate ones for transaction
- * requests. Call it only on the core thread.
+ * A broker's client for other brokers, with one connection per broker. Call it only on the core thread.
  */
 final class LeaderClient implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderClient.class);
@@ -45,10 +42,8 @@ final class LeaderClient implements Peers, AutoCloseable {
     private final Executor core;
     private final Supplier<MetadataImage> image;
     private final ControllerClient controller;
-    private final Map<Route, NodeConnection> connections = new HashMap<>();
+    private final Map<Integer, NodeConnection> connections = new HashMap<>();
     private final Set<Integer> unresponsive = ConcurrentHashMap.newKeySet();
-
-    private record Route(int broker, String purpose) {}
 
     /** Does not connect yet. Outcomes are delivered, and {@code image} is called, on the {@code core} executor. */
     LeaderClient(
@@ -91,7 +86,7 @@ final class LeaderClient implements Peers, AutoCloseable {
 
     private <T> void send(
             int leader, Supplier<AbstractRequest> request, Function<AbstractResponse, T> reply, Outcome<T> outcome) {
-        Optional<NodeConnection> connection = connectionTo(new Route(leader, "fetcher-0"));
+        Optional<NodeConnection> connection = connectionTo(leader);
         if (connection.isEmpty()) {
             core.execute(outcome::onFailure);
             return;
@@ -119,13 +114,6 @@ final class LeaderClient implements Peers, AutoCloseable {
         }
     }
 
-    /** Sends a request to a broker on a connection dedicated to its API. The stage completes on the core thread. */
-    CompletionStage<AbstractResponse> sendRequest(int broker, AbstractRequest request) {
-        return connectionTo(new Route(broker, request.apiKey().name))
-                .map(connection -> connection.send(request, timeoutMs).whenCompleteAsync((result, failure) -> {}, core))
-                .orElseGet(() -> CompletableFuture.failedFuture(Errors.BROKER_NOT_AVAILABLE.exception()));
-    }
-
     static <T> void deliver(CompletionStage<T> stage, Outcome<T> outcome, Executor core) {
         stage.whenComplete((reply, failure) -> core.execute(() -> {
             if (failure == null) {
@@ -137,22 +125,22 @@ final class LeaderClient implements Peers, AutoCloseable {
         }));
     }
 
-    private Optional<NodeConnection> connectionTo(Route route) {
+    private Optional<NodeConnection> connectionTo(int leader) {
         return image.get()
-                .broker(route.broker())
+                .broker(leader)
                 .flatMap(broker -> Listeners.find(broker.endpoints(), listener))
-                .map(endpoint -> connectionTo(route, endpoint.host(), endpoint.port()));
+                .map(endpoint -> connectionTo(leader, endpoint.host(), endpoint.port()));
     }
 
-    /** Reuses the connection of a route unless the broker has a new address. */
-    private NodeConnection connectionTo(Route route, String host, int port) {
-        NodeConnection connection = connections.get(route);
+    /** Reuses the connection to a leader unless the broker has a new address. */
+    private NodeConnection connectionTo(int leader, String host, int port) {
+        NodeConnection connection = connections.get(leader);
         if (connection == null || !connection.target().equals(host + ":" + port)) {
             if (connection != null) {
                 connection.close();
             }
-            connection = new NodeConnection(loops, host, port, "broker-" + brokerId + "-" + route.purpose());
-            connections.put(route, connection);
+            connection = new NodeConnection(loops, host, port, "broker-" + brokerId + "-fetcher-0");
+            connections.put(leader, connection);
         }
         return connection;
     }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
@@ -46,9 +45,7 @@ record LogRequests(BrokerCore core) {
     private CompletionStage<DeleteRecordsPartitionResult> delete(TopicPartition id, long offset, int timeoutMs) {
         CompletableFuture<Errors> done = new CompletableFuture<>();
         Optional<Partition> leader = core.leaderPartition(id);
-        if (Topic.isInternal(id.topic())) {
-            done.complete(Errors.INVALID_TOPIC_EXCEPTION);
-        } else if (leader.isEmpty()) {
+        if (leader.isEmpty()) {
             done.complete(core.notLeaderError(id));
         } else if (logOf(leader.get()).config().cleanup().compacts()
                 && !logOf(leader.get()).config().cleanup().deletes()) {
@@ -93,8 +90,8 @@ record LogRequests(BrokerCore core) {
                         .setProducerEpoch(producer.epoch())
                         .setLastSequence(producer.lastSequence())
                         .setLastTimestamp(producer.lastTimestampMs())
-                        .setCoordinatorEpoch(producer.coordinatorEpoch())
-                        .setCurrentTxnStartOffset(producer.transactionStart()))
+                        .setCoordinatorEpoch(-1)
+                        .setCurrentTxnStartOffset(-1))
                 .toList());
     }
 }

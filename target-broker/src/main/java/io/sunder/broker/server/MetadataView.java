@@ -7,7 +7,6 @@ import io.sunder.broker.replica.PartitionRegistration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBrokerCollection;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -52,8 +51,7 @@ record MetadataView(MetadataImage image, String listener) {
     MetadataResponseTopic topic(String name) {
         MetadataResponseTopic topic = new MetadataResponseTopic()
                 .setName(name)
-                .setTopicId(image.topics().get(name))
-                .setIsInternal(Topic.isInternal(name));
+                .setTopicId(image.topics().get(name));
         image.partitions(name).forEach(state -> topic.partitions().add(partition(state)));
         return topic;
     }

@@ -9,7 +9,6 @@ import io.sunder.broker.replica.Peers.EpochReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -74,10 +73,6 @@ record OffsetQueries(BrokerCore core) {
         if (latest.error() != Errors.NONE && !(offsetNotAvailable && earliest)) {
             boolean old = offsetNotAvailable && version < MIN_VERSION_WITH_OFFSET_NOT_AVAILABLE;
             return response.setErrorCode((old ? Errors.LEADER_NOT_AVAILABLE : latest.error()).code());
-        }
-        if (request.isolationLevel() == IsolationLevel.READ_COMMITTED) {
-            latest = new Partition.ListedOffset(
-                    latest.error(), partition.get().lastStableOffset(), latest.leaderEpoch());
         }
         offset(partition.get(), requested.timestamp(), latest, response);
         // Older response versions have no leader epoch field, and serialization fails if it is set.

@@ -1,12 +1,17 @@
 package io.sunder.broker.server;
 
 import io.sunder.broker.network.BrokerCore;
+import io.sunder.broker.network.Call;
 import io.sunder.broker.server.ControllerClient.ProducerIdBlock;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.requests.InitProducerIdResponse;
 
 /** Assigns producer ids from blocks allocated by the controller. Use it only on the core thread. */
 final class ProducerIds {
@@ -21,7 +26,16 @@ final class ProducerIds {
         this.controller = controller;
     }
 
-    CompletionStage<Long> next() {
+    /** Handles InitProducerId. As in Kafka, an idempotent producer always gets a new id with epoch 0. */
+    CompletionStage<InitProducerIdResponse> init(Call call, InitProducerIdRequest request) {
+        if (request.data().transactionalId() != null) {
+            throw new UnsupportedVersionException("this broker does not support transactions");
+        }
+        return next().thenApply(id -> new InitProducerIdResponse(
+                new InitProducerIdResponseData().setProducerId(id).setProducerEpoch((short) 0)));
+    }
+
+    private CompletionStage<Long> next() {
         CompletableFuture<Long> future = new CompletableFuture<>();
         waiting.add(future);
         serve();

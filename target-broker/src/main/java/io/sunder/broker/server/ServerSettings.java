@@ -6,12 +6,9 @@ import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
 import io.sunder.broker.defect.Defect;
 import io.sunder.broker.defect.ProtocolEra;
-import io.sunder.broker.group.GroupSettings;
 import io.sunder.broker.log.LogConfig;
 import io.sunder.broker.network.NetworkServer;
 import io.sunder.broker.replica.ReplicaSettings;
-import io.sunder.broker.server.TopicCreation.InternalTopic;
-import io.sunder.broker.transaction.TransactionCoordinator.TransactionSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -20,11 +17,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.internals.Topic;
 
 /**
  * The settings of a node, under Kafka's names. Values are validated when they are read, and {@link #check} reads all of
@@ -44,8 +39,6 @@ final class ServerSettings extends SettingValues {
             Map.entry("max.connections.per.ip", "2147483647"),
             Map.entry("security.inter.broker.protocol", "PLAINTEXT"),
             Map.entry("remote.log.storage.system.enable", "false"),
-            Map.entry("transaction.two.phase.commit.enable", "false"),
-            Map.entry("transaction.partition.verification.enable", "true"),
             Map.entry("group.share.enable", "false"),
             Map.entry("delete.topic.enable", "true"),
             Map.entry("controlled.shutdown.enable", "true"),
@@ -65,9 +58,6 @@ final class ServerSettings extends SettingValues {
         });
         nodeId();
         controllerAddress();
-        transactions();
-        internalTopics();
-        features();
         rackAwareReads();
         autoCreateTopics();
         behaviour();
@@ -75,7 +65,6 @@ final class ServerSettings extends SettingValues {
         logDirectory();
         replicas();
         controllerSettings();
-        groups();
         if (listeners().roles().contains("broker")) {
             listeners().interBroker();
             listeners().advertised();
@@ -187,59 +176,6 @@ final class ServerSettings extends SettingValues {
                 Stream.of("leader.replication.throttled.rate", "follower.replication.throttled.rate")
                         .filter(key -> duration(key, -1) >= 0)
                         .collect(Collectors.toUnmodifiableMap(key -> key, key -> duration(key, -1))));
-    }
-
-    GroupSettings groups() {
-        GroupSettings defaults = GroupSettings.defaults();
-        return new GroupSettings(
-                number("group.min.session.timeout.ms", defaults.minSessionTimeoutMs()),
-                number("group.max.session.timeout.ms", defaults.maxSessionTimeoutMs()),
-                number("group.initial.rebalance.delay.ms", defaults.initialRebalanceDelayMs()),
-                number("group.max.size", defaults.maxSize()),
-                number("offset.metadata.max.bytes", defaults.metadataMaxBytes()),
-                60_000L * atLeast("offsets.retention.minutes", 10_080, 1),
-                atLeast("offsets.retention.check.interval.ms", 600_000, 1),
-                atLeast("group.consumer.session.timeout.ms", defaults.consumerSessionMs(), 1),
-                atLeast("group.consumer.heartbeat.interval.ms", defaults.consumerHeartbeatMs(), 1));
-    }
-
-    TransactionSettings transactions() {
-        return new TransactionSettings(
-                atLeast("transaction.max.timeout.ms", 900_000, 1),
-                atLeast("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000, 1),
-                atLeast("transactional.id.expiration.ms", 604_800_000, 1));
-    }
-
-    /** Returns the feature levels that clients use to select their protocols. */
-    Map<String, Short> features() {
-        return Map.of(
-                "transaction.version", (short) (behaviour().has(Defect.KAFKA_17754) ? 1 : 2), "group.version", (short)
-                        1);
-    }
-
-    /** Returns the specifications of the internal topics, by topic name. */
-    Map<String, InternalTopic> internalTopics() {
-        return Map.of(
-                Topic.GROUP_METADATA_TOPIC_NAME,
-                internalTopic("offsets.topic", Map.of()),
-                Topic.TRANSACTION_STATE_TOPIC_NAME,
-                internalTopic(
-                        "transaction.state.log",
-                        Map.of(
-                                "min.insync.replicas",
-                                Integer.toString(atLeast("transaction.state.log.min.isr", 2, 1)),
-                                "unclean.leader.election.enable",
-                                "false")));
-    }
-
-    private InternalTopic internalTopic(String prefix, Map<String, String> overrides) {
-        Map<String, String> settings = new TreeMap<>(overrides);
-        settings.put("cleanup.policy", "compact");
-        settings.put("segment.bytes", Integer.toString(number(prefix + ".segment.bytes", 100 << 20)));
-        return new InternalTopic(
-                atLeast(prefix + ".num.partitions", 50, 1),
-                (short) atLeast(prefix + ".replication.factor", 3, 1),
-                settings);
     }
 
     ControllerSettings controllerSettings() {

@@ -2,12 +2,10 @@ package io.sunder.broker.server;
 
 import io.sunder.broker.network.Call;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -22,16 +20,11 @@ final class TopicCreation {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
 
     private final int brokerId;
-    private final Map<String, InternalTopic> internal;
     private final ControllerClient controller;
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-    /** The specification of an internal topic. */
-    record InternalTopic(int partitions, short replicas, Map<String, String> settings) {}
-
-    TopicCreation(int brokerId, Map<String, InternalTopic> internal, ControllerClient controller) {
+    TopicCreation(int brokerId, ControllerClient controller) {
         this.brokerId = brokerId;
-        this.internal = internal;
         this.controller = controller;
     }
 
@@ -58,17 +51,11 @@ final class TopicCreation {
                 });
     }
 
-    private CreatableTopic topic(String name) {
-        CreatableTopic topic = new CreatableTopic().setName(name);
-        InternalTopic spec = internal.get(name);
-        if (spec == null) {
-            return topic.setNumPartitions(CreateTopicsRequest.NO_NUM_PARTITIONS)
-                    .setReplicationFactor(CreateTopicsRequest.NO_REPLICATION_FACTOR);
-        }
-        spec.settings()
-                .forEach((key, value) -> topic.configs()
-                        .add(new CreatableTopicConfig().setName(key).setValue(value)));
-        return topic.setNumPartitions(spec.partitions()).setReplicationFactor(spec.replicas());
+    private static CreatableTopic topic(String name) {
+        return new CreatableTopic()
+                .setName(name)
+                .setNumPartitions(CreateTopicsRequest.NO_NUM_PARTITIONS)
+                .setReplicationFactor(CreateTopicsRequest.NO_REPLICATION_FACTOR);
     }
 
     private static void warn(AbstractResponse response) {

@@ -62,7 +62,10 @@ class AppendErrorsTest {
                 Map.of(),
                 MemoryRecords.withEndTransactionMarker(
                         1, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0)));
-
+        refused(
+                InvalidRecordException.class,
+                Map.of(),
+                MemoryRecords.withTransactionalRecords(Compression.NONE, 1, (short) 0, 0, Batches.records(1, "a")));
         refused(InvalidRecordException.class, Map.of(), Batches.joined(Batches.plain(1, "a"), Batches.plain(1, "b")));
         refused(InvalidRecordException.class, Map.of(), MemoryRecords.EMPTY);
     }

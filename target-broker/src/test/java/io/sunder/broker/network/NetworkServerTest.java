@@ -69,7 +69,7 @@ class NetworkServerTest {
     @BeforeEach
     void listen() {
         port = server.bind(new Endpoint("X", "127.0.0.1", 0));
-        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, handler), Map.of()));
+        server.accept(new ApiTable(Map.of(ApiKeys.LIST_GROUPS, handler)));
     }
 
     @AfterEach

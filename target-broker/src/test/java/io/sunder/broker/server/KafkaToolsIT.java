@@ -41,8 +41,7 @@ class KafkaToolsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new TestCluster(
-                directory, 3, Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
+        cluster = new TestCluster(directory, 3, Map.of());
     }
 
     @AfterAll
@@ -183,59 +182,15 @@ class KafkaToolsIT {
     }
 
     @Test
-    void theVerifiableConsumerReadsAndCommitsAllThatWasVerified() throws Exception {
-        create("both", 3);
-        String sent = tool("VerifiableProducer", "--topic", "both", "--max-messages", "200", "--acks", "-1");
+    void allRecordsOfTheVerifiableProducerAreAcknowledged() throws Exception {
+        create("verified", 3);
+        String sent = tool("VerifiableProducer", "--topic", "verified", "--max-messages", "200", "--acks", "-1");
         assertTrue(sent.contains("\"sent\":200") && sent.contains("\"acked\":200"), sent);
         assertFalse(sent.contains("producer_send_error"), sent);
-        String printed = tool(
-                "VerifiableConsumer",
-                "--topic",
-                "both",
-                "--group-id",
-                "verifiers",
-                "--max-messages",
-                "200",
-                "--reset-policy",
-                "earliest");
-        assertTrue(printed.contains("\"name\":\"partitions_assigned\""), printed);
-        assertTrue(printed.contains("\"name\":\"shutdown_complete\""), printed);
-        assertFalse(printed.contains("\"success\":false"), printed);
-        long read = 0;
-        Matcher counts = Pattern.compile(
-                        "\"name\":\"records_consumed\",\"count\":(\\d+)|\"count\":(\\d+),[^}]*\"name\":\"records_consumed\"")
-                .matcher(printed);
-        while (counts.find()) {
-            read += Long.parseLong(counts.group(1) == null ? counts.group(2) : counts.group(1));
-        }
-        assertEquals(200, read, printed);
     }
 
     @Test
-    void aConsoleConsumerGroupResumesFromItsOffsets() throws Exception {
-        create("groups", 1);
-        toolWithInput(numbered(30), "ConsoleProducer", "--topic", "groups");
-        assertEquals(numbered(30).lines().toList(), lines(readAsGroup(30), "line-"));
-        toolWithInput("line-late\n", "ConsoleProducer", "--topic", "groups");
-        assertEquals(List.of("line-late"), lines(readAsGroup(1), "line-"));
-    }
-
-    private static String readAsGroup(int count) throws Exception {
-        return tool(
-                "consumer.ConsoleConsumer",
-                "--topic",
-                "groups",
-                "--group",
-                "console-readers",
-                "--from-beginning",
-                "--max-messages",
-                Integer.toString(count),
-                "--timeout-ms",
-                "40000");
-    }
-
-    @Test
-    void thePerformanceToolsSendAndReadAllRecords() throws Exception {
+    void thePerformanceToolSendsAllRecords() throws Exception {
         create("perf", 3);
         String printed = tool(
                 "ProducerPerformance",
@@ -255,8 +210,6 @@ class KafkaToolsIT {
             end += Long.parseLong(line.substring(line.lastIndexOf(':') + 1));
         }
         assertEquals(20_000, end);
-        String read = tool("ConsumerPerformance", "--topic", "perf", "--num-records", "20000");
-        assertTrue(read.lines().anyMatch(line -> line.contains(", 20000, ")), read);
     }
 
     @Test

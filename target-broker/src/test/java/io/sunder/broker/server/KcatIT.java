@@ -41,23 +41,14 @@ class KcatIT {
                 Stream.of(System.getenv("PATH").split(":", -1))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kcat"))),
                 "there is no kcat on the path; Debian has it: apt-get install kcat");
-        cluster = new TestCluster(
-                directory,
-                3,
-                Map.of(
-                        "group.initial.rebalance.delay.ms",
-                        "0",
-                        "offsets.topic.num.partitions",
-                        "3",
-                        "transaction.state.log.num.partitions",
-                        "3"));
+        cluster = new TestCluster(directory, 3, Map.of());
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            admin.createTopics(Stream.of("piped", "listed", "grouped")
+            admin.createTopics(Stream.of("piped", "listed")
                             .map(name -> new NewTopic(name, 3, (short) 3))
                             .toList())
                     .all()
                     .get(20, TimeUnit.SECONDS);
-            TestCluster.awaitTopics(admin, Set.of(1, 2, 3), Set.of("piped", "listed", "grouped"));
+            TestCluster.awaitTopics(admin, Set.of(1, 2, 3), Set.of("piped", "listed"));
         }
     }
 
@@ -122,42 +113,9 @@ class KcatIT {
     }
 
     @Test
-    void aGroupReadsAllPartitionsOnce() throws Exception {
-        for (String partition : List.of("0", "1", "2")) {
-            kcat(piped(40), "-P", "-t", "grouped", "-p", partition, "-X", "acks=all");
-        }
-        String[] asMember = {"-G", "readers", "-X", "auto.offset.reset=earliest", "-q", "-e", "grouped"};
-        List<String> expected =
-                Stream.of(1, 2, 3).flatMap(i -> values(40).stream()).sorted().toList();
-        assertEquals(expected, lines(kcat("", asMember)).stream().sorted().toList());
-        kcat("v-late\n", "-P", "-t", "grouped", "-p", "1", "-X", "acks=all");
-        assertEquals(List.of("v-late"), lines(kcat("", asMember)));
-    }
-
-    @Test
     void findsOffsetsByTime() throws Exception {
         kcat("v0\n", "-P", "-t", "listed", "-p", "0", "-X", "acks=all");
         String printed = kcat("", "-Q", "-t", "listed:0:1");
         assertTrue(printed.contains("listed [0] offset 0"), printed);
-    }
-
-    @Test
-    void writesInATransaction() throws Exception {
-        String printed = kcat(piped(20), "-P", "-t", "piped", "-p", "0", "-X", "transactional.id=kcat", "-m", "30");
-        assertTrue(printed.contains("Transaction successfully committed"), printed);
-        Clients.soon()
-                .untilAsserted(() -> assertEquals(
-                        values(20),
-                        lines(kcat(
-                                "",
-                                "-C",
-                                "-t",
-                                "piped",
-                                "-p",
-                                "0",
-                                "-X",
-                                "isolation.level=read_committed",
-                                "-e",
-                                "-q"))));
     }
 }

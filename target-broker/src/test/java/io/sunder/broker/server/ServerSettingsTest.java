@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Defect;
 import io.sunder.broker.defect.ProtocolEra;
-import io.sunder.broker.group.GroupSettings;
 import io.sunder.broker.replica.BrokerState.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,16 +93,6 @@ class ServerSettingsTest {
     }
 
     @Test
-    void retainsOffsetsForAWeekByDefault() {
-        assertEquals(GroupSettings.defaults(), broker().groups());
-        GroupSettings configured = broker(
-                        "offsets.retention.minutes", "3", "offsets.retention.check.interval.ms", "1500")
-                .groups();
-        assertEquals(180_000, configured.retentionMs());
-        assertEquals(1500, configured.retentionCheckIntervalMs());
-    }
-
-    @Test
     void waitsEightSecondsForControlledShutdownByDefault() {
         assertEquals(8000, broker().shutdownTimeoutMs());
         ServerSettings configured = broker("sunder.shutdown.timeout.ms", "250").check();
@@ -133,8 +122,6 @@ class ServerSettingsTest {
         "replica.lag.time.max.ms, soon",
         "leader.imbalance.check.interval.seconds, 0",
         "leader.imbalance.per.broker.percentage, -1",
-        "offsets.retention.minutes, 0",
-        "offsets.retention.check.interval.ms, 0",
         "sunder.shutdown.timeout.ms, -1",
         "sunder.protocol.era, OLD",
         "log.segment.bytes, 1"

@@ -1,13 +1,11 @@
 package io.sunder.broker.server;
 
 import static io.sunder.broker.server.Clients.send;
-import static io.sunder.broker.server.Clients.soon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.broker.TargetBroker;
-import io.sunder.broker.junit.WithBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,20 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.streams.KafkaStreams;
-import org.apache.kafka.streams.StreamsBuilder;
-import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import org.apache.kafka.streams.kstream.Materialized;
-import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,82 +29,63 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a single-node broker, as used in other projects' unit tests. */
+/** Tests a single-node broker. */
 @Timeout(120)
-@WithBroker("num.partitions=2")
 @Tag("integration")
 class StandaloneIT {
     @TempDir
     Path directory;
 
-    /**
-     * A stream thread dies with results in an open transaction. Its successor restores the counts from the changelog.
-     */
-    @Test
-    void kafkaStreamsCountsExactlyOnce(EmbeddedBroker broker) throws Exception {
-        Clients clients = new Clients(broker.bootstrapServers());
-        try (Admin admin = clients.admin()) {
-            admin.createTopics(List.of(new NewTopic("words", 2, (short) 1), new NewTopic("counts", 1, (short) 1)))
-                    .all()
-                    .get();
-        }
-        AtomicBoolean died = new AtomicBoolean();
-        StreamsBuilder topology = new StreamsBuilder();
-        topology.<String, String>stream("words")
-                .groupBy((key, word) -> word)
-                .count(Materialized.<String, Long>as(Stores.inMemoryKeyValueStore("n"))
-                        .withCachingDisabled())
-                .toStream()
-                .mapValues(count -> {
-                    if (count == 4 && !died.getAndSet(true)) {
-                        soon().until(() -> written(clients) >= 3);
-                        throw new IllegalStateException("dies on purpose");
-                    }
-                    return count.toString();
-                })
-                .to("counts");
-        StreamsConfig config = new StreamsConfig(Map.of(
-                "application.id",
-                "count",
-                "bootstrap.servers",
-                broker.bootstrapServers(),
-                "processing.guarantee",
-                "exactly_once_v2",
-                "state.dir",
-                directory.toString(),
-                "default.key.serde",
-                Serdes.StringSerde.class,
-                "default.value.serde",
-                Serdes.StringSerde.class,
-                "session.timeout.ms",
-                3000,
-                "heartbeat.interval.ms",
-                300));
-        try (KafkaStreams streams = new KafkaStreams(topology.build(), config);
-                var producer = clients.producer(Map.of())) {
-            streams.setUncaughtExceptionHandler(failure -> StreamThreadExceptionResponse.REPLACE_THREAD);
-            streams.start();
-            send(producer, "words", "1=x", "2=x");
-            soon().untilAsserted(() -> assertEquals(List.of("x=1", "x=2"), clients.read("counts")));
-            send(producer, "words", "3=x", "4=x", "5=x");
-            soon().untilAsserted(
-                            () -> assertEquals(List.of("x=1", "x=2", "x=3", "x=4", "x=5"), clients.read("counts")));
-        }
-        assertTrue(died.get());
+    private static EmbeddedBroker broker;
+
+    @BeforeAll
+    static void start() {
+        broker = EmbeddedBroker.start(Map.of("num.partitions", "5"));
     }
 
-    private static int written(Clients clients) {
-        try (var consumer = clients.consumer(Map.of("isolation.level", "read_uncommitted"))) {
-            consumer.assign(List.of(new TopicPartition("counts", 0)));
-            return consumer.poll(Duration.ofSeconds(5)).count();
-        }
+    @AfterAll
+    static void stop() {
+        broker.close();
     }
 
     @Test
-    @WithBroker("num.partitions=5")
-    void aMethodHasABrokerOfItsOwn(EmbeddedBroker broker) {
+    void aTopicIsCreatedOnFirstUse() {
         try (var producer = new Clients(broker.bootstrapServers()).producer(Map.of())) {
             assertEquals(5, producer.partitionsFor("words").size());
+        }
+    }
+
+    @Test
+    void theProducersOfAPartitionAreDescribed() throws Exception {
+        Clients clients = new Clients(broker.bootstrapServers());
+        TopicPartition partition = new TopicPartition("described", 0);
+        try (var producer = clients.producer(Map.of());
+                Admin admin = clients.admin()) {
+            send(producer, partition.topic(), "a=1", "b=1");
+            var writer = admin.describeProducers(List.of(partition))
+                    .partitionResult(partition)
+                    .get()
+                    .activeProducers()
+                    .get(0);
+            assertEquals(1, writer.lastSequence());
+            assertTrue(writer.currentTransactionStartOffset().isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"classic", "consumer"})
+    void aGroupMemberFailsInsteadOfWaiting(String protocol) {
+        try (var consumer = new Clients(broker.bootstrapServers())
+                .consumer(Map.of("group.id", "readers", "group.protocol", protocol))) {
+            consumer.subscribe(List.of("words"));
+            assertThrows(UnsupportedVersionException.class, () -> consumer.poll(Duration.ofSeconds(20)));
+        }
+    }
+
+    @Test
+    void aTransactionalProducerFailsInsteadOfWaiting() {
+        try (var producer = new Clients(broker.bootstrapServers()).producer(Map.of("transactional.id", "writer"))) {
+            assertThrows(UnsupportedVersionException.class, producer::initTransactions);
         }
     }
 
@@ -123,7 +97,7 @@ class StandaloneIT {
         "TOPIC, b, cleanup.policy, shrink"
     })
     void aChangeThatWouldBeIgnoredIsRefused(
-            ConfigResource.Type type, String name, String key, String value, EmbeddedBroker broker) throws Exception {
+            ConfigResource.Type type, String name, String key, String value) throws Exception {
         try (Admin admin = new Clients(broker.bootstrapServers()).admin()) {
             if (type == ConfigResource.Type.TOPIC) {
                 admin.createTopics(

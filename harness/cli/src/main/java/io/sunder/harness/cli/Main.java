@@ -107,7 +107,7 @@ public final class Main implements Runnable {
     @Command(
             name = "broker",
             description = {
-                "Starts the built-in broker alone, as a small Kafka for tests.",
+                "Starts the built-in broker alone. It has no groups or transactions.",
                 "'sunder broker --help' lists its options."
             })
     static final class BrokerCommand implements Runnable {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ApplicationHuntIT {
     private static final String SCENARIO = """
             name: copy
-            target: target-broker
             brokers: 1
             workload:
               name: application

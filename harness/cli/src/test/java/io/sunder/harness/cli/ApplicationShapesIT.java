@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs small Python applications of the shapes that people build, on the built-in broker. The lines {@code # exit:} and
+ * Runs small Python applications of the shapes that people build, on one Kafka broker. The lines {@code # exit:} and
  * {@code # says:} of each scenario give its right result.
  */
 @Tag("applications")

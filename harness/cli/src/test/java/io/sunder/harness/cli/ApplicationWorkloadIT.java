@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationWorkloadIT {
     private static final String SCENARIO = """
             name: copy
-            target: target-broker
             brokers: 1
             time-limit: 4s
             workload:

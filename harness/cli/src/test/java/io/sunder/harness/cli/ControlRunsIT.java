@@ -49,10 +49,23 @@ class ControlRunsIT {
     @Tag("verify")
     @Test
     void aPlantedDefectIsFound() throws IOException, InterruptedException {
-        // With this defect, every read passes the last stable offset, so finding it needs no particular timing.
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", "defect-kafka-9807", "--defect=KAFKA-9807", SLOW_START);
+        // With this defect, every retry of an appended batch is stored twice, so finding it needs no particular timing.
+        Files.writeString(folder.resolve("retry.yaml"), """
+                name: retry
+                target: target-broker
+                brokers: 1
+                topics: [{name: orders, replication-factor: 1}]
+                workload: {name: log, producers: 1, consumers: 1, rate: 50, producer: {request.timeout.ms: 1000}}
+                min-acknowledged: 10
+                time-limit: 60s
+                after-last-heal: 500ms
+                faults:
+                  - {when: {acked: 10}, drop: {link: client-to-1, api: Produce, message: response, count: 1}, for: 2s}
+                """);
+
+        Ended ended = SunderProcess.run(folder, LIMIT, "run", "retry.yaml", "--defect=RP-3039", SLOW_START);
         assertEquals(ExitCode.INVALID, ended.exitCode(), ended.output());
-        assertFound(verdict(), "G1a", "violation");
+        assertFound(verdict(), "duplicate", "violation");
     }
 
     @Tag("verify")

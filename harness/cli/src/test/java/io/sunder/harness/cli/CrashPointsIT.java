@@ -112,7 +112,7 @@ class CrashPointsIT {
                 "programs: {ledger: {command: '" + LedgerScenario.command("idempotent")
                         + "'}, web: {command: sleep 600}}",
                 "");
-        SunderProcess.run(folder, LIMIT, "run", LedgerScenario.FILE, "--target=target-broker");
+        SunderProcess.run(folder, LIMIT, "run", LedgerScenario.FILE, "--runtime=process");
 
         Ended ended = SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
 

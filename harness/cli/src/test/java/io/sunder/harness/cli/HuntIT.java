@@ -50,7 +50,7 @@ class HuntIT {
                 "hunt",
                 "--defect=KAFKA-9835",
                 "--defect=RP-3039",
-                "--defect=KAFKA-9807",
+                "--defect=RP-3003",
                 "--first",
                 "--shard=2/3",
                 "--jobs=1",

@@ -76,7 +76,12 @@ public sealed interface ApacheKafka extends JvmTarget {
     @Override
     default Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.of(
-                Capability.MANAGED_KAFKA, Capability.DYNAMIC_QUORUM, Capability.KAFKA_FILES, Capability.LOG_DIRS);
+                Capability.MANAGED_KAFKA,
+                Capability.DYNAMIC_QUORUM,
+                Capability.KAFKA_FILES,
+                Capability.LOG_DIRS,
+                Capability.CONSUMER_GROUPS,
+                Capability.TRANSACTIONS);
         if (!new KafkaValues(this).isOlderThan("4.1")) {
             all.add(Capability.SHARE_GROUPS);
         }

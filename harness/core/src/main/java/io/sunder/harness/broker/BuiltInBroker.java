@@ -129,7 +129,7 @@ public record BuiltInBroker() implements JvmTarget {
 
     @Override
     public List<String> replicationClasses() {
-        return Stream.of("replica", "log", "controller", "transaction")
+        return Stream.of("replica", "log", "controller")
                 .map(subpackage -> "io.sunder.broker." + subpackage + ".*")
                 .toList();
     }

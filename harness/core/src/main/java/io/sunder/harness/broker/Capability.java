@@ -9,6 +9,8 @@ public enum Capability {
     KAFKA_FILES("the log files of Apache Kafka"),
     /** A broker can have several {@link LogDirs}. */
     LOG_DIRS("a target that supports " + LogDirs.PROPERTY),
+    CONSUMER_GROUPS("consumer groups"),
+    TRANSACTIONS("transactions"),
     SHARE_GROUPS("share groups"),
 
     // These also depend on the scenario's settings.

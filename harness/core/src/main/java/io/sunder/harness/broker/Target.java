@@ -115,7 +115,7 @@ public interface Target {
 
     /** Returns the capabilities of the program. The APIs of the running cluster may turn out to lack some. */
     default Set<Capability> capabilities() {
-        return EnumSet.of(Capability.SHARE_GROUPS);
+        return EnumSet.of(Capability.CONSUMER_GROUPS, Capability.TRANSACTIONS, Capability.SHARE_GROUPS);
     }
 
     default boolean has(Capability capability) {

@@ -55,7 +55,18 @@ public record Capabilities(
                                 fault.selectors().stream()
                                         .filter(nodes.negate())
                                         .map(absent -> "the node " + absent))
-                        .findFirst());
+                        .findFirst())
+                .or(() -> missingCoordinator(fault));
+    }
+
+    private Optional<String> missingCoordinator(Fault fault) {
+        for (Selector selector : fault.selectors()) {
+            if (selector instanceof Selector.ByCoordinator coordinator
+                    && !target.has(coordinator.role().capability())) {
+                return Optional.of(coordinator.role().capability().description());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns what the cluster lacks whichever nodes the fault's roles select. */

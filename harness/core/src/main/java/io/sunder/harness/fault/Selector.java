@@ -1,5 +1,6 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.history.InstanceNames;
@@ -273,14 +274,21 @@ public sealed interface Selector
     /** The types of coordinator. */
     enum CoordinatorRole {
         /** A consumer group's coordinator. */
-        GROUP("coordinator"),
+        GROUP("coordinator", Capability.CONSUMER_GROUPS),
         /** The coordinator of a transactional id. */
-        TRANSACTION("txn-coordinator");
+        TRANSACTION("txn-coordinator", Capability.TRANSACTIONS);
 
         private final String keyword;
+        private final Capability capability;
 
-        CoordinatorRole(String keyword) {
+        CoordinatorRole(String keyword, Capability capability) {
             this.keyword = keyword;
+            this.capability = capability;
+        }
+
+        /** Returns the capability of the targets that have such coordinators. */
+        Capability capability() {
+            return capability;
         }
 
         public String keyword() {

@@ -21,13 +21,18 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /** Refuses a scenario that cannot run, before anything is started. */
 public final class Validation {
+    private static final String USE_KAFKA = "use --target kafka";
+
     private Validation() {}
 
     /**
@@ -62,13 +67,35 @@ public final class Validation {
         found.addAll(ofFaults(scenario, cluster));
         found.addAll(TopicRules.mismatches(scenario, cluster.target()));
         MetadataLevel.problem(scenario, cluster.target()).map(Mismatch::new).ifPresent(found::add);
-        if (scenario.workload().kind().feature().equals(Optional.of(Workload.BrokerFeature.SHARE_GROUPS))
-                && !cluster.has(Capability.SHARE_GROUPS)) {
-            found.add(
-                    new Mismatch(
-                            "the workload share needs share groups: use --target kafka, 4.2 or later, where they are enabled by default"));
-        }
+        found.addAll(ofWorkload(scenario.workload(), cluster));
         Mismatch.refuse(scenario, found);
+    }
+
+    /** Returns the coordinators that the workload uses and the target lacks. */
+    private static List<Mismatch> ofWorkload(WorkloadSettings workload, Capabilities cluster) {
+        Workload kind = workload.kind();
+        List<Mismatch> found = new ArrayList<>();
+        BiConsumer<Capability, String> need = (capability, advice) -> {
+            if (!cluster.has(capability)) {
+                found.add(new Mismatch(
+                        "the workload " + kind.name() + " needs " + capability.description() + ": " + advice));
+            }
+        };
+        kind.feature().ifPresent(feature -> {
+            switch (feature) {
+                case TRANSACTIONS -> need.accept(Capability.TRANSACTIONS, USE_KAFKA);
+                case SHARE_GROUPS ->
+                    need.accept(
+                            Capability.SHARE_GROUPS, USE_KAFKA + ", 4.2 or later, where they are enabled by default");
+            }
+        });
+        if (!kind.coordinatorTopics().isEmpty()) {
+            need.accept(Capability.CONSUMER_GROUPS, USE_KAFKA);
+        } else if (workload.get(Workload.CONSUMER).containsKey(ConsumerConfig.GROUP_ID_CONFIG)) {
+            // Such a consumer looks for its coordinator even if it never joins the group.
+            need.accept(Capability.CONSUMER_GROUPS, "remove its consumers' group.id, or " + USE_KAFKA);
+        }
+        return found;
     }
 
     /** Returns what the target lacks for the scenario's brokers, properties, features, security and topics. */

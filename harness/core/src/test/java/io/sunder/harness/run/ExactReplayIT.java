@@ -2,6 +2,7 @@ package io.sunder.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.io.files.DirectoryTree;
@@ -74,10 +75,12 @@ class ExactReplayIT {
     private static final List<String> OTHER_LOCALE =
             List.of("-Duser.timezone=Asia/Kathmandu", "-Duser.language=de", "-Duser.country=DE");
 
+    private static final String TXN = "name: txn, transactors: 2";
+    private static final String GROUP = "name: group, stay: 3s";
     private static final List<String> WORKLOADS = List.of(
             "name: log",
-            "name: txn, transactors: 2",
-            "name: group, stay: 3s",
+            TXN,
+            GROUP,
             "name: follower-read",
             "name: log, producer: {compression.type: CODEC, linger.ms: 20}");
 
@@ -183,12 +186,15 @@ class ExactReplayIT {
 
     private static String workload(long seed) {
         List<String> workloads = new ArrayList<>(WORKLOADS);
+        if (!TARGET.has(Capability.CONSUMER_GROUPS)) {
+            workloads.removeAll(List.of(TXN, GROUP));
+        }
         if (isNewestTarget()) {
             workloads.addAll(NEWEST_WORKLOADS);
         }
         return workloads
                 .get(Math.floorMod(seed - 1, workloads.size()))
-                .replace("CODEC", CODECS.get(Math.floorMod(seed, CODECS.size())));
+                .replace("CODEC", CODECS.get(Math.floorMod(seed / workloads.size(), CODECS.size())));
     }
 
     private static String scenario(Path application, long seed) {

@@ -82,7 +82,7 @@ class LibraryScenariosIT {
         "metadata-withheld, target-broker, metadata-withheld, Fetch response",
         "fetch-released-late, kafka, fetch-held, 1 Fetch response held",
         "produce-response-lost, target-broker, response-lost, 2 Produce responses dropped",
-        "commit-refused, target-broker, refused, rejected with INVALID_TXN_STATE",
+        "commit-refused, kafka, refused, rejected with INVALID_TXN_STATE",
     })
     void faultsOnSingleFramesLoseNothing(String scenario, String target, String fault, String witness)
             throws InterruptedException {
@@ -102,8 +102,8 @@ class LibraryScenariosIT {
     }
 
     @Test
-    void transactionsOnTheBuiltInBrokerSurviveCoordinatorKills() throws InterruptedException {
-        Verdict verdict = simulateValid("transactions-coordinator-killed", "target-broker", 120)
+    void transactionsSurviveCoordinatorKills() throws InterruptedException {
+        Verdict verdict = simulateValid("transactions-coordinator-killed", "kafka", 120)
                 .verdict();
 
         assertThat(json(verdict).at("/operations/txn/ok").asLong()).isGreaterThan(50);

@@ -48,10 +48,17 @@ class ProtocolTraceIT {
     }
 
     @Tag("integration")
-    @ParameterizedTest
-    @ValueSource(strings = {"kafka", "target-broker"})
-    void recordsReplicationAndTransactions(String target) {
-        assertRecordsTransactions(target);
+    @Test
+    void recordsReplicationAndTransactions() {
+        assertRecordsTransactions("kafka");
+    }
+
+    @Tag("integration")
+    @Test
+    void recordsTheReplicationOfTheBuiltInBroker() {
+        assertThat(RecordedTraces.assertComplete(simulate(SCENARIO.formatted("target-broker", 1, "name: log"))))
+                .contains("Produce", "Fetch", "ListOffsets", "AlterPartition", "BrokerHeartbeat", "BrokerRegistration")
+                .contains("InitProducerId");
     }
 
     @Tag("scenarios")

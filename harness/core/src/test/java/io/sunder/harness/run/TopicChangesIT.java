@@ -9,12 +9,12 @@ import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed. */
@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopicChangesIT {
     private static final String ALL_CHANGES = """
             name: all-changes
-            target: target-broker
+            target: %s
             brokers: 4
             topics: [{name: orders, partitions: 1, replication-factor: 3}]
-            workload: {name: group, producers: 1, consumers: 1, stay: 0s, rate: 40}
+            workload: {%s, producers: 1, consumers: 1, rate: 40}
             time-limit: 9s
             faults:
               - {at: 1s, add-partitions: {topic: orders, by: 1}, for: 200ms}
@@ -44,9 +44,10 @@ class TopicChangesIT {
         return run.verdict().orElseThrow();
     }
 
-    @Test
-    void theClientsFollowEveryChangeOnTheBuiltInBroker() {
-        Verdict verdict = simulate(ALL_CHANGES);
+    @ParameterizedTest
+    @CsvSource({"kafka, 'name: group, stay: 0s'", "target-broker, name: log"})
+    void theClientsFollowEveryChange(String target, String workload) {
+        Verdict verdict = simulate(ALL_CHANGES.formatted(target, workload));
 
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
         assertThat(verdict.availability()).containsOnlyKeys("orders-0", "orders-1", "orders~2-0", "orders~2-1");

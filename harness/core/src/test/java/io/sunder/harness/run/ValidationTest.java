@@ -47,6 +47,12 @@ public class ValidationTest {
             kafka         | properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | on combined nodes
             target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
             kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
+            target-broker | workload: {name: txn}                  | the workload txn needs transactions: use --target kafka
+            target-broker | workload: {name: group}                | the workload group needs consumer groups
+            target-broker | workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | the workload application needs consumer groups
+            target-broker | workload: {consumer: {group.id: g}}    | needs consumer groups: remove its consumers' group.id
+            target-broker | faults: [{at: 1s, kill: coordinator(g)}] | (kill) needs consumer groups
+            target-broker | faults: [{at: 1s, cut: {from: client, to: txn-coordinator(t)}}] | (cut) needs transactions
             target-broker | security: {sasl: plain}                | 'security' needs Apache Kafka
             kafka         | security: {tls: clients}, faults: [{at: 1s, drop: {link: client-to-1, api: Produce, message: request}}] | needs links without TLS
             kafka         | security: {tls: all}, faults: [{at: 1s, drop: {link: 2-to-1, api: Fetch, message: request}}] | needs links without TLS
@@ -81,6 +87,12 @@ public class ValidationTest {
         String rest = "security: {tls: %s}, faults: [{at: 1s, drop: {link: %s, api: %s, message: request}}]";
 
         require(scenario("kafka", rest.formatted(tls, link, api)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka", "kafka:3.6.2", "kfake", "bootstrap:b:1"})
+    void otherTargetsThanTheBuiltInBrokerHaveCoordinators(String target) {
+        require(scenario(target, "workload: {name: txn}, faults: [{at: 1s, cut: {from: client, to: coordinator(g)}}]"));
     }
 
     @Test
@@ -140,7 +152,7 @@ public class ValidationTest {
 
     @Test
     void partsAdaptTheirOwnSettings() {
-        Scenario scenario = scenario("target-broker", "workload: {name: txn, epochs-left: 1, metadata-rate: 5}");
+        Scenario scenario = scenario("kfake", "workload: {name: txn, epochs-left: 1, metadata-rate: 5}");
         assertThatThrownBy(() -> require(scenario)).hasMessageContainingAll("metadata-rate", "epochs-left", "--adapt");
         List<String> notes = new ArrayList<>();
         require(Adaptation.of(scenario, notes::add));

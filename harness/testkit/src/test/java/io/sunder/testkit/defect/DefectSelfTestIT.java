@@ -31,7 +31,7 @@ class DefectSelfTestIT {
                 Duration.ofMinutes(4),
                 "selftest",
                 "--defect",
-                "rp-3003,KAFKA-9807",
+                "rp-3003,RP-3039",
                 "--jobs",
                 "2",
                 "--folder",

@@ -53,8 +53,13 @@ class EpisodeGeneratorTest {
     }
 
     static EpisodeGenerator generator(ClusterRuntime runtime, FeatureChoice features, String... faults) {
+        return generator("kafka", runtime, features, faults);
+    }
+
+    private static EpisodeGenerator generator(
+            String target, ClusterRuntime runtime, FeatureChoice features, String... faults) {
         return new EpisodeGenerator(new HuntSettings(
-                "kafka",
+                target,
                 List.of(),
                 Map.of(),
                 List.of(faults),
@@ -67,6 +72,17 @@ class EpisodeGeneratorTest {
                 Path.of(""),
                 Optional.empty(),
                 runtime));
+    }
+
+    @Test
+    void episodesOnTheBuiltInBrokerNeedNoCoordinator() {
+        EpisodeGenerator generator = generator("target-broker", Runtimes.named("simulation"), FeatureChoice.RANDOM);
+        for (int i = 1; i <= 200; i++) {
+            Scenario scenario = generator.scenario(generator.draw(i, draws), "t", i);
+
+            assertThat(scenario.workload().kind().coordinatorTopics()).isEmpty();
+            assertThat(ScenarioWriter.text(scenario)).doesNotContain("group.id", "coordinator(");
+        }
     }
 
     @ParameterizedTest

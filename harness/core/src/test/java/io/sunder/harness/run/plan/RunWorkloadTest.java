@@ -37,7 +37,7 @@ class RunWorkloadTest {
         assertTrue(
                 refused.getMessage().contains("share") && refused.getMessage().contains("--target kafka"));
         assertDoesNotThrow(() -> ValidationTest.require(scenario("target: kafka", "{name: share}")));
-        assertDoesNotThrow(() -> ValidationTest.require(scenario("target: target-broker", "{name: txn}")));
+        assertDoesNotThrow(() -> ValidationTest.require(scenario("target: kafka:3.9.1", "{name: txn}")));
     }
 
     @Test

@@ -40,6 +40,14 @@ mutants:
     at: PartitionState.maximalIsr
     calls: isr
 
+  - name: ack-before-replication
+    area: replication
+    about: A leader acknowledges a write with `acks=all` at once, so a transaction can commit without it (Redpanda 6018).
+    breaks: [durability, atomicity, processing]
+    in: kafka.server.ReplicaManager.appendRecords
+    at: ReplicaManager.delayedProduceRequestRequired
+    returns: false
+
   - name: stale-broker-epoch-joins-isr
     area: controller
     about: The controller adds a broker to the ISR for what its previous incarnation had fetched.
@@ -80,6 +88,14 @@ mutants:
     in: org.apache.kafka.storage.internals.log.LocalLog.collectAbortedTransactions
     at: TxnIndexSearchResult.isComplete
     returns: true
+
+  - name: read-passes-stable-offset
+    area: log
+    about: A `read_committed` fetch returns the records of open transactions, as it did in the race of KAFKA-9807.
+    breaks: [atomicity]
+    in: org.apache.kafka.storage.internals.log.UnifiedLog.read
+    at: UnifiedLog.fetchLastStableOffsetMetadata
+    calls: fetchHighWatermarkMetadata
 
   - name: epoch-start-not-cached
     area: log

@@ -11,7 +11,6 @@ import static io.sunder.harness.fault.random.Precondition.UNREPLICATED_TOPIC;
 import static io.sunder.harness.search.hunt.feature.Feature.Scope.CLUSTER;
 import static io.sunder.harness.search.hunt.feature.Feature.Scope.TOPIC;
 
-import io.sunder.harness.broker.BuiltInBroker;
 import java.util.List;
 
 /** The features that let faults change the topic of an episode, and a second topic. */
@@ -54,8 +53,7 @@ final class TopicChangeFeatures {
                     // Deleting a tiered topic can block a broker for two minutes, so that the fault is not healed.
                     .excluding(TIERED)
                     .providing(RECREATED_TOPIC)
-                    // The built-in broker has KAFKA-19154 too, and no baseline.
-                    .onlyOn(target -> target.supportsFault("recreate-topic") && !(target instanceof BuiltInBroker)));
+                    .onlyOn(target -> target.supportsFault("recreate-topic")));
 
     private TopicChangeFeatures() {}
 

@@ -6,6 +6,7 @@ import static io.sunder.harness.fault.random.Precondition.PLAIN;
 import static io.sunder.harness.fault.random.Precondition.TXNS;
 import static io.sunder.harness.search.hunt.feature.Feature.Scope.WORKLOAD;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
@@ -26,9 +27,11 @@ final class WorkloadFeatures {
             Feature.of(WORKLOAD, "follower-read", 16, (episode, draws) -> followerReads(episode))
                     .providing(PLAIN),
             Feature.of(WORKLOAD, "group", 18, (episode, draws) -> group(episode))
-                    .providing(COORDINATED, GROUPS),
+                    .providing(COORDINATED, GROUPS)
+                    .onlyOn(target -> target.has(Capability.CONSUMER_GROUPS)),
             Feature.of(WORKLOAD, "txn", 34, (episode, draws) -> transactions(episode))
-                    .providing(COORDINATED, TXNS));
+                    .providing(COORDINATED, TXNS)
+                    .onlyOn(target -> target.has(Capability.TRANSACTIONS)));
 
     private WorkloadFeatures() {}
 
