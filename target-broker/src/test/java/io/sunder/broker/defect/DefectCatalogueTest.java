@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class DefectCatalogueTest {
     @Test
     void theResourceMatchesTheEnum() throws IOException {

@@ -79,6 +79,7 @@ class SimulatedHistoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void historiesWithoutDefectsAreNeverInvalid() throws IOException {
         assertNoFalseAlarm(240);
     }
@@ -90,6 +91,7 @@ class SimulatedHistoriesTest {
     }
 
     @ParameterizedTest
+    @Tag("ci")
     @CsvSource({"RP_3003, LOST_WRITE", "KAFKA_9835, INCONSISTENT_OFFSETS", "KIP_207, STALE_END_OFFSET"})
     void aPlantedDefectIsAViolation(Defect defect, AnomalyKind expected) {
         assertTrue(LongStream.rangeClosed(1, 500)
