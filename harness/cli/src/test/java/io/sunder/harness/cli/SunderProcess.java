@@ -115,7 +115,7 @@ public final class SunderProcess implements AutoCloseable {
                             "run",
                             "vacuous",
                             "--target=target-broker",
-                            "--time-limit=1s",
+                            "--time-limit=3s",
                             "--store=target/training",
                             LIGHT));
             try {
