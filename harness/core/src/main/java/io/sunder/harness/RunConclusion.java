@@ -63,7 +63,8 @@ final class RunConclusion {
         long durationMs = checked.history().times().lastTime() / 1_000_000;
         run.saveEvidence(
                 "the duration", () -> RunDirectory.write(directory.timing(), "{\"duration-ms\":" + durationMs + "}\n"));
-        FollowUp followUp = settings.runtime().runsInWorker() ? settings.simulation().followUp() : FollowUp.REPORT;
+        FollowUp followUp =
+                settings.runtime().runsInWorker() ? settings.simulation().followUp() : FollowUp.REPORT;
         if (followUp != FollowUp.NONE) {
             condense(checked.verdict().findings()); // signatures need the dumps
         }
@@ -102,7 +103,9 @@ final class RunConclusion {
      * shutdown failed, the history is complete. That of a failed simulation proves nothing.
      */
     RunResult salvage(RuntimeException problem) {
-        if (Files.exists(directory.history()) && !settings.runtime().runsInWorker() && !(problem instanceof StoppedException)) {
+        if (Files.exists(directory.history())
+                && !settings.runtime().runsInWorker()
+                && !(problem instanceof StoppedException)) {
             try {
                 CheckedHistory checked = HistoryCheck.examine(directory.history());
                 Verdict verdict = checked.verdict();

@@ -10,17 +10,32 @@ import java.util.List;
 
 /** The main classes of all modules, which are imported once for the tests of their structure. */
 final class MainClasses {
-    static final List<String> MODULES = List.of("histories", "workloads", "target-broker", "harness/node", "harness/proxy", "harness/simulator", "harness/core", "harness/cli", "harness/junit", "harness/testkit");
+    static final List<String> MODULES = List.of(
+            "histories",
+            "workloads",
+            "target-broker",
+            "harness/node",
+            "harness/proxy",
+            "harness/simulator",
+            "harness/core",
+            "harness/cli",
+            "harness/junit",
+            "harness/testkit");
 
     /** The build with lint has a directory of its own. */
-    private static final Path OUTPUT = Path.of("").toAbsolutePath().relativize(ModuleClassPath.location("sunder-testkit"));
+    private static final Path OUTPUT =
+            Path.of("").toAbsolutePath().relativize(ModuleClassPath.location("sunder-testkit"));
 
     static final JavaClasses ALL = new ClassFileImporter()
-            .importPaths(MODULES.stream().map(module -> Path.of("../..", module).resolve(OUTPUT)).toList());
+            .importPaths(MODULES.stream()
+                    .map(module -> Path.of("../..", module).resolve(OUTPUT))
+                    .toList());
 
     private MainClasses() {}
 
     static DescribedPredicate<JavaClass> inModule(String module) {
-        return DescribedPredicate.describe("are in " + module, type -> type.getSource().orElseThrow().getUri().getPath().contains("/" + module + "/target/"));
+        return DescribedPredicate.describe(
+                "are in " + module,
+                type -> type.getSource().orElseThrow().getUri().getPath().contains("/" + module + "/target/"));
     }
 }

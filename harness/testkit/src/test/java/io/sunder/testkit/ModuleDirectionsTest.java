@@ -63,18 +63,30 @@ class ModuleDirectionsTest {
     @Test
     void thePackagesOfTheSearchDependOnlyOnLowerLayers() {
         checkLayers("cli", "io.sunder.harness.search", SEARCH);
-        noClasses().that().resideInAPackage("io.sunder.harness.search..").should().dependOnClassesThat()
-                .resideInAnyPackage("io.sunder.harness.cli..", "picocli..").check(HARNESS);
+        noClasses()
+                .that()
+                .resideInAPackage("io.sunder.harness.search..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.sunder.harness.cli..", "picocli..")
+                .check(HARNESS);
     }
 
     /** Also fails if a package is missing from the table, or is empty. No layer may use the parent package. */
     private static void checkLayers(String module, String parent, String table) {
-        var layers = layeredArchitecture().consideringOnlyDependenciesInLayers().ensureAllClassesAreContainedInArchitecture()
-                .layer("parent").definedBy(parent);
+        var layers = layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitecture()
+                .layer("parent")
+                .definedBy(parent);
         for (String row : table.lines().toList()) {
             String[] sides = row.split(": ?", -1);
-            var rule = layers.layer(sides[0]).definedBy(parent + "." + sides[0] + "..").whereLayer(sides[0]);
-            layers = sides[1].isEmpty() ? rule.mayNotAccessAnyLayer() : rule.mayOnlyAccessLayers(sides[1].split(" ", -1));
+            var rule = layers.layer(sides[0])
+                    .definedBy(parent + "." + sides[0] + "..")
+                    .whereLayer(sides[0]);
+            layers = sides[1].isEmpty()
+                    ? rule.mayNotAccessAnyLayer()
+                    : rule.mayOnlyAccessLayers(sides[1].split(" ", -1));
         }
         layers.check(HARNESS.that(resideInAPackage(parent + "..")).that(MainClasses.inModule("harness/" + module)));
     }

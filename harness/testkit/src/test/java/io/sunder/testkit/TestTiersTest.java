@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestTiersTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
-    private static final Pattern SELECTION = Pattern.compile("(?:<groups>|-Dgroups='?)(?:none\\(\\) \\| )?([a-z]+(?: \\| [a-z]+)*)");
+    private static final Pattern SELECTION =
+            Pattern.compile("(?:<groups>|-Dgroups='?)(?:none\\(\\) \\| )?([a-z]+(?: \\| [a-z]+)*)");
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
 

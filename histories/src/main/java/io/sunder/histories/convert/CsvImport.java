@@ -218,7 +218,8 @@ final class CsvImport extends ImportFormat {
             for (CsvRow row : reads) {
                 CsvRow previous = positions.put(List.of(row.process(), row.partition()), row);
                 if (previous != null && !previous.invokeEvent().equals(row.invokeEvent())) {
-                    Long nextOffset = Objects.requireNonNull(offsets.get(row.partition())).higher(Long.parseLong(previous.offset()));
+                    Long nextOffset = Objects.requireNonNull(offsets.get(row.partition()))
+                            .higher(Long.parseLong(previous.offset()));
                     long fromEvent = Long.parseLong(previous.invokeEvent());
                     long toEvent = Long.parseLong(row.completeEvent());
                     boolean moved = !Long.valueOf(row.offset()).equals(nextOffset);

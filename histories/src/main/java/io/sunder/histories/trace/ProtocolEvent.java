@@ -86,7 +86,8 @@ public record ProtocolEvent(Kind kind, String api, String partition, String erro
     public String describe() {
         String roles = Stream.of(Role.values())
                 .filter(nodes::containsKey)
-                .map(role -> role.name().toLowerCase(Locale.ROOT) + " " + InstanceNames.nameOfId(Objects.requireNonNull(nodes.get(role))))
+                .map(role -> role.name().toLowerCase(Locale.ROOT) + " "
+                        + InstanceNames.nameOfId(Objects.requireNonNull(nodes.get(role))))
                 .collect(Collectors.joining(", ", " (", ")"));
         boolean plainMessage = kind == Kind.REQUEST || kind == Kind.RESPONSE;
         return (plainMessage ? api + " " : "")

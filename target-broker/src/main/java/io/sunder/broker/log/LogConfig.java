@@ -180,7 +180,8 @@ public record LogConfig(
         }
 
         private Cleanup cleanup() {
-            List<String> policy = List.of(Objects.requireNonNull(values.get("cleanup.policy")).trim().split("\\s*,\\s*", -1));
+            List<String> policy = List.of(
+                    Objects.requireNonNull(values.get("cleanup.policy")).trim().split("\\s*,\\s*", -1));
             if (!List.of("delete", "compact", "").containsAll(policy)) {
                 throw new ConfigException("cleanup.policy", policy, "expected delete, compact or both");
             }

@@ -105,7 +105,9 @@ record LogLoader(Path directory, LogConfig config, long startOffset, long recove
         }
         OptionalLong offsets = LogFiles.offsetOf(file, LogFiles.OFFSET_INDEX);
         OptionalLong base = offsets.isPresent() ? offsets : LogFiles.offsetOf(file, LogFiles.TIME_INDEX);
-        return base.isPresent() && !Files.exists(LogFiles.file(Objects.requireNonNull(file.getParent()), base.getAsLong(), LogFiles.LOG));
+        return base.isPresent()
+                && !Files.exists(
+                        LogFiles.file(Objects.requireNonNull(file.getParent()), base.getAsLong(), LogFiles.LOG));
     }
 
     private List<Segment> openSegments(LeaderEpochs epochs) throws IOException {

@@ -91,8 +91,7 @@ public final class ProducerStates {
     }
 
     void expire(long nowMs, long expirationMs) {
-        stateMayBeLost |=
-                producers.values().removeIf(p -> nowMs - p.lastTimestampMs() >= expirationMs);
+        stateMayBeLost |= producers.values().removeIf(p -> nowMs - p.lastTimestampMs() >= expirationMs);
     }
 
     /** Removes producers whose last batch is below the log start offset. Used only by the defect KAFKA-7190. */
@@ -177,8 +176,7 @@ public final class ProducerStates {
         }
 
         static ProducerState unknown(long producerId) {
-            return new ProducerState(
-                    producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), RecordBatch.NO_TIMESTAMP);
+            return new ProducerState(producerId, RecordBatch.NO_PRODUCER_EPOCH, List.of(), RecordBatch.NO_TIMESTAMP);
         }
 
         boolean isUnknown() {
@@ -223,8 +221,7 @@ public final class ProducerStates {
             if (next.size() > NUM_BATCHES_TO_RETAIN) {
                 next.remove(0);
             }
-            return new ProducerState(
-                    producerId, batch.producerEpoch(), next, batch.maxTimestamp());
+            return new ProducerState(producerId, batch.producerEpoch(), next, batch.maxTimestamp());
         }
     }
 

@@ -128,7 +128,8 @@ final class LeaderState {
         Map<Boolean, List<DelayedOperation>> parts = pending.stream().collect(Collectors.partitioningBy(condition));
         pending.clear();
         pending.addAll(parts.get(false));
-        Objects.requireNonNull(parts.get(true)).forEach(operation -> operation.done().accept(result));
+        Objects.requireNonNull(parts.get(true))
+                .forEach(operation -> operation.done().accept(result));
     }
 
     /** Records a fetch from a follower whose log matches this one up to the fetch offset. */

@@ -74,8 +74,8 @@ final class Housekeeping implements AutoCloseable {
     private Map<TopicPartition, Long> highWatermarks() {
         try {
             return core.thread()
-                    .submit(() ->
-                            core.replicas().partitions().stream().collect(Collectors.toMap(Partition::id, Partition::highWatermark)))
+                    .submit(() -> core.replicas().partitions().stream()
+                            .collect(Collectors.toMap(Partition::id, Partition::highWatermark)))
                     .toCompletableFuture()
                     .get(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -88,13 +88,11 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void enforceRetention() {
-        highWatermarks()
-                .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.enforceRetention(offset)));
+        highWatermarks().forEach((id, offset) -> directory.log(id).ifPresent(log -> log.enforceRetention(offset)));
     }
 
     private void compact() {
-        highWatermarks()
-                .forEach((id, offset) -> directory.log(id).ifPresent(log -> log.compact(offset)));
+        highWatermarks().forEach((id, offset) -> directory.log(id).ifPresent(log -> log.compact(offset)));
     }
 
     @Override

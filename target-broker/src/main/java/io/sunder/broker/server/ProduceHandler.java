@@ -87,7 +87,8 @@ final class ProduceHandler implements RequestHandler {
             try {
                 decompression.charge(batch.inMemory());
                 Optional<Appended> appended = core.replicas()
-                        .produce(id, batch, request.acks() == -1, request.timeout(), error -> complete(response, error));
+                        .produce(
+                                id, batch, request.acks() == -1, request.timeout(), error -> complete(response, error));
                 if (appended.isPresent()) {
                     response.setBaseOffset(appended.get().baseOffset())
                             .setLogAppendTimeMs(appended.get().timeMs())

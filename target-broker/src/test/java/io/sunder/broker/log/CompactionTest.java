@@ -54,8 +54,8 @@ class CompactionTest {
                     log.read(next, 1, log.endOffset(), true).inMemory().firstBatch();
             next = batch.nextOffset();
             for (Record each : batch) {
-                seen.add(each.offset() + ":"
-                        + Utils.utf8(each.key()) + (each.hasValue() ? "=" + Utils.utf8(each.value()) : ""));
+                seen.add(each.offset() + ":" + Utils.utf8(each.key())
+                        + (each.hasValue() ? "=" + Utils.utf8(each.value()) : ""));
             }
         }
         return String.join(" ", seen);

@@ -96,8 +96,8 @@ class StandaloneIT {
         "TOPIC, a, compression.type, gzip",
         "TOPIC, b, cleanup.policy, shrink"
     })
-    void aChangeThatWouldBeIgnoredIsRefused(
-            ConfigResource.Type type, String name, String key, String value) throws Exception {
+    void aChangeThatWouldBeIgnoredIsRefused(ConfigResource.Type type, String name, String key, String value)
+            throws Exception {
         try (Admin admin = new Clients(broker.bootstrapServers()).admin()) {
             if (type == ConfigResource.Type.TOPIC) {
                 admin.createTopics(

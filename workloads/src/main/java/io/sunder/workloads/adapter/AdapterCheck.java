@@ -324,7 +324,9 @@ public final class AdapterCheck implements AutoCloseable {
         try {
             kafka.assignFromBeginning(List.of(partition));
             return pollAtLeast(
-                    kafka, Objects.requireNonNull(kafka.endOffsets(List.of(partition), TIMEOUT).get(partition)));
+                    kafka,
+                    Objects.requireNonNull(
+                            kafka.endOffsets(List.of(partition), TIMEOUT).get(partition)));
         } finally {
             kafka.close(POLL_TIMEOUT);
         }

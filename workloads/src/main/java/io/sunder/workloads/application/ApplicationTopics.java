@@ -64,7 +64,10 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
 
     @Override
     public List<TopicPartition> partitions(String topic) {
-        return await(Objects.requireNonNull(admin.describeTopics(List.of(topic)).topicNameValues().get(topic))).partitions().stream()
+        return await(Objects.requireNonNull(
+                        admin.describeTopics(List.of(topic)).topicNameValues().get(topic)))
+                .partitions()
+                .stream()
                 .map(partition -> new TopicPartition(topic, partition.partition()))
                 .toList();
     }

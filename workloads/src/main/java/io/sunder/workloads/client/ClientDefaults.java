@@ -155,7 +155,10 @@ public final class ClientDefaults {
     /** Returns whether members with these overrides start at the log start offset if their group has no offset. */
     public static boolean resetsToEarliest(Map<String, String> overrides) {
         String key = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
-        return overrides.getOrDefault(key, Objects.requireNonNull(MEMBER.get(key))).trim().equalsIgnoreCase("earliest");
+        return overrides
+                .getOrDefault(key, Objects.requireNonNull(MEMBER.get(key)))
+                .trim()
+                .equalsIgnoreCase("earliest");
     }
 
     /** Returns whether the client library commits the offsets of members with these overrides. */

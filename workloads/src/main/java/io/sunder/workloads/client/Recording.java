@@ -59,10 +59,10 @@ public final class Recording {
         }
 
         private LongAdder counter(EventType type) {
-        return Objects.requireNonNull(events.get(type));
-    }
+            return Objects.requireNonNull(events.get(type));
+        }
 
-    void count(EventType type, int times) {
+        void count(EventType type, int times) {
             counter(type).add(times);
         }
 

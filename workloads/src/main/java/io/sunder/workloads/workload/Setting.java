@@ -92,7 +92,8 @@ public record Setting<T>(
                 key,
                 Optional.empty(),
                 description,
-                source -> Optional.of(Objects.requireNonNull(byName.get(source.keyword(kind, List.copyOf(byName.keySet()))))),
+                source -> Optional.of(
+                        Objects.requireNonNull(byName.get(source.keyword(kind, List.copyOf(byName.keySet()))))),
                 keyword -> keyword.map(named));
     }
 

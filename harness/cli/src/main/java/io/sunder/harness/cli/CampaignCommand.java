@@ -123,7 +123,8 @@ final class CampaignCommand implements Callable<Integer> {
         if (seed.isPresent()) {
             throw new UsageException("--seed is for a single run; use --seeds in a campaign, such as --seeds 1..50");
         }
-        CommandSpec run = Objects.requireNonNull(command.parent().subcommands().get("run")).getCommandSpec();
+        CommandSpec run = Objects.requireNonNull(command.parent().subcommands().get("run"))
+                .getCommandSpec();
         Campaign campaign = new Campaign(sources, seeds, directory)
                 .jobs(jobs.count(runtime.orDefault()))
                 .budget(budget)

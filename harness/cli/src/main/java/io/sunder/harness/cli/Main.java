@@ -156,7 +156,8 @@ public final class Main implements Runnable {
         } catch (OutOfMemoryError e) {
             System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
         } catch (LinkageError e) {
-            System.err.println("sunder: the installation is damaged (" + e + "); remove harness/cli/target and try again");
+            System.err.println(
+                    "sunder: the installation is damaged (" + e + "); remove harness/cli/target and try again");
         } catch (RuntimeException | Error e) {
             // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);
@@ -223,7 +224,8 @@ public final class Main implements Runnable {
             text.append(help.createHeading("%n%s:%n", group.title()));
             for (Class<?> type : group.commands()) {
                 String name = type.getAnnotation(Command.class).name();
-                CommandSpec subcommand = Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
+                CommandSpec subcommand =
+                        Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
                 text.append(String.format(
                         "  %-9s %s%n", name, subcommand.usageMessage().description()[0]));
             }

@@ -227,8 +227,8 @@ final class ReplayCommand implements Callable<Integer> {
     /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
     private Trial trial(SavedRun saved, int number) {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
-        boolean variesSeed = saved.runtime().replaysExactly()
-                && saved.exactScenario().isEmpty();
+        boolean variesSeed =
+                saved.runtime().replaysExactly() && saved.exactScenario().isEmpty();
         Trial trial = saved.trial(
                 variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
         return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);

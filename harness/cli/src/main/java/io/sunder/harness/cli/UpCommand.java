@@ -68,10 +68,10 @@ final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (options.runtime.orDefault().runsInWorker()) {
-            throw new UsageException(
-                    "'sunder up' cannot use --runtime " + options.runtime.orDefault().name()
-                            + ", because your programs cannot connect to"
-                            + " a simulated cluster; use --runtime process or docker");
+            throw new UsageException("'sunder up' cannot use --runtime "
+                    + options.runtime.orDefault().name()
+                    + ", because your programs cannot connect to"
+                    + " a simulated cluster; use --runtime process or docker");
         }
         ParseResult parsed = command.root().commandLine().getParseResult();
         List<String> program = afterDashes(parsed.originalArgs());

@@ -86,8 +86,8 @@ class AbruptTerminationIT {
         String run = "mount -t tmpfs -o size=" + kilobytes + "k none store || exit 99; \"$@\"; code=$?;"
                 + " cp store/latest/history.jsonl.zst store/latest/verdict.json kept 2>/dev/null; exit $code";
         List<String> command = new ArrayList<>(List.of("unshare", "-m", "sh", "-c", run, "sh"));
-        command.addAll(
-                SunderProcess.command(List.of("run", "common-faults", "--target", "target-broker", "--time-limit", "9s")));
+        command.addAll(SunderProcess.command(
+                List.of("run", "common-faults", "--target", "target-broker", "--time-limit", "9s")));
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())

@@ -2,11 +2,11 @@ package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.MavenClassPath;
-import io.sunder.harness.broker.ApacheKafka;
-import io.sunder.harness.cli.SunderProcess.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

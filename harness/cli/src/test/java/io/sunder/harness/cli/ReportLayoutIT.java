@@ -30,7 +30,8 @@ class ReportLayoutIT {
     @BeforeAll
     void render(@TempDir Path folder) {
         browser = new Browser();
-        report = ReportFile.write(Path.of("../core/src/test/resources/report/late-leader.jsonl"), folder.resolve("a.html"));
+        report = ReportFile.write(
+                Path.of("../core/src/test/resources/report/late-leader.jsonl"), folder.resolve("a.html"));
     }
 
     @BeforeEach

@@ -96,12 +96,13 @@ public final class SunderProcess implements AutoCloseable {
     private static List<String> classes() {
         String all = System.getProperty("java.class.path");
         boolean firstTier = System.getProperty("groups") == null;
-        if (firstTier || !Main.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath()
-                .endsWith(".jar")) {
+        if (firstTier
+                || !Main.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath()
+                        .endsWith(".jar")) {
             return List.of("-cp", all);
         }
         List<String> jars = Arrays.stream(all.split(":", -1))

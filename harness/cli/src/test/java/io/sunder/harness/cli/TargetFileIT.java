@@ -44,7 +44,14 @@ class TargetFileIT {
     void commonFaultsCauseNoLossInKfakeUntilOneIsPlanted() throws Exception {
         scenario("{when: {acked: 30}, kill: any, for: 1s}");
         try (SunderProcess control = SunderProcess.start(
-                folder, "run", "common-faults", "--verbose", "--target=kfake", "--adapt", "--rate=150", "--store=quick")) {
+                folder,
+                "run",
+                "common-faults",
+                "--verbose",
+                "--target=kfake",
+                "--adapt",
+                "--rate=150",
+                "--store=quick")) {
             Ended planted = run("s.yaml --target=kfake --property=lose=true");
             assertEquals(ExitCode.INVALID, planted.exitCode(), planted.output());
             assertThat(planted.output()).containsPattern("lost-write +\\d+ +violation");

@@ -47,7 +47,10 @@ public final class ServiceProcess implements AutoCloseable {
     }
 
     private InetSocketAddress address() {
-        return Objects.requireNonNull(environment.routes(ApplicationEnvironment.NO_INSTANCE).services().get(service.name()));
+        return Objects.requireNonNull(environment
+                .routes(ApplicationEnvironment.NO_INSTANCE)
+                .services()
+                .get(service.name()));
     }
 
     /** Returns the variables of the service and of its readiness check. */

@@ -21,7 +21,8 @@ final class BrokerBuild {
         if (upToDate || System.getProperty("sunder.script") == null || !Files.exists(home.resolve("pom.xml"))) {
             return;
         }
-        ProcessBuilder launcher = new ProcessBuilder("/bin/sh", home.resolve("sunder").toString(), "broker", "--build")
+        ProcessBuilder launcher = new ProcessBuilder(
+                        "/bin/sh", home.resolve("sunder").toString(), "broker", "--build")
                 .redirectError(Redirect.INHERIT);
         Process build = ClusterException.wrapIo("the built-in broker cannot be built", launcher::start);
         try {

@@ -184,7 +184,10 @@ public final class TargetFile implements Target {
         Map<String, String> values = new HashMap<>(values(layout));
         values.put("data", layout.data());
         values.put("dir", layout.data().substring(0, layout.data().lastIndexOf('/')));
-        values.put("here", Objects.requireNonNull(Path.of(source).toAbsolutePath().getParent()).toString());
+        values.put(
+                "here",
+                Objects.requireNonNull(Path.of(source).toAbsolutePath().getParent())
+                        .toString());
         values.put("brokers", Integer.toString(layout.brokers()));
         values.put("cluster", KafkaConfiguration.id(cluster));
         values.put("properties", KafkaConfiguration.text(properties));

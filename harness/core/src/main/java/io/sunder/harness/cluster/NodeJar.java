@@ -3,17 +3,12 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.IoReason;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.util.Arrays;
-import java.util.List;
 import java.util.zip.CRC32;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /**
  * The jar of {@code sunder-node}, which runs in a broker's JVM. It is embedded as a resource, so that shading does not
@@ -49,7 +44,8 @@ public final class NodeJar {
     public static byte[] content() {
         try (InputStream in = NodeJar.class.getResourceAsStream(RESOURCE)) {
             if (in == null) {
-                throw new ClusterException("the harness is incomplete: " + RESOURCE + " is missing; build it with Maven");
+                throw new ClusterException(
+                        "the harness is incomplete: " + RESOURCE + " is missing; build it with Maven");
             }
             return in.readAllBytes();
         } catch (IOException e) {

@@ -152,7 +152,8 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host, String pref
         try {
             task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("Toxiproxy failed: " + Objects.requireNonNull(e.getCause()).getMessage(), e);
+            throw new IOException(
+                    "Toxiproxy failed: " + Objects.requireNonNull(e.getCause()).getMessage(), e);
         } catch (TimeoutException e) {
             throw new IOException("Toxiproxy did not respond within " + TIMEOUT_SECONDS + " s", e);
         } catch (InterruptedException e) {

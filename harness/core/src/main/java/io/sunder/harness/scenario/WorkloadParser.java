@@ -115,7 +115,8 @@ final class WorkloadParser {
             return;
         }
         if (!(settings.kind() instanceof GroupWorkload)) {
-            throw Objects.requireNonNull(entries.get(Workload.CONSUMER.key())).error("'enable.auto.commit' needs the workload group");
+            throw Objects.requireNonNull(entries.get(Workload.CONSUMER.key()))
+                    .error("'enable.auto.commit' needs the workload group");
         }
         if (settings.get(GroupWorkload.COMMIT_METADATA) > 0
                 || settings.kind().mistake(settings).isPresent()) {

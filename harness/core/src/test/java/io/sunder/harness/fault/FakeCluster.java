@@ -1,6 +1,5 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;
@@ -11,6 +10,7 @@ import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.Credentials;
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Incarnation;
 import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;

@@ -2,7 +2,6 @@ package io.sunder.harness.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -128,7 +128,8 @@ class RunReportTest {
 
     @Test
     void bothSummariesSayWhyARunHasNoInvariantsChecked() throws IOException {
-        Path history = Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), folder.resolve("history.jsonl"));
+        Path history =
+                Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), folder.resolve("history.jsonl"));
         assertThat(page(history)).doesNotContain("the limit is 0");
 
         try (TraceWriter writer =

@@ -103,8 +103,8 @@ class LibraryScenariosIT {
 
     @Test
     void transactionsSurviveCoordinatorKills() throws InterruptedException {
-        Verdict verdict = simulateValid("transactions-coordinator-killed", "kafka", 120)
-                .verdict();
+        Verdict verdict =
+                simulateValid("transactions-coordinator-killed", "kafka", 120).verdict();
 
         assertThat(json(verdict).at("/operations/txn/ok").asLong()).isGreaterThan(50);
     }

@@ -140,11 +140,12 @@ public class ValidationTest {
             docker     | nemesis: {kinds: [threads]}                     | its nemesis 'threads' needs a simulation
             simulation | faults: [{at: 1s, run: a, heal: b, witness: c}] | use --runtime process or docker
             """)
-    void aMissingRuntimeOrRemoteStoreIsNamedAndCannotBeAdapted(
-            String runtime, String rest, String message) {
+    void aMissingRuntimeOrRemoteStoreIsNamedAndCannotBeAdapted(String runtime, String rest, String message) {
         Scenario scenario = scenario("kafka", rest);
-        assertThatThrownBy(
-                        () -> Validation.require(scenario, ScenarioCapabilities.of(scenario, Runtimes.named(runtime).capabilities())))
+        assertThatThrownBy(() -> Validation.require(
+                        scenario,
+                        ScenarioCapabilities.of(
+                                scenario, Runtimes.named(runtime).capabilities())))
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("--adapt");
         assertEquals(scenario, Adaptation.of(scenario, note -> {}));

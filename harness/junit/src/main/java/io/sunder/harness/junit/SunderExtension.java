@@ -202,7 +202,8 @@ final class SunderExtension
                 .orElseThrow(() -> new ParameterResolutionException("a run exists only during a test: "
                         + parameter.getParameter().getType().getSimpleName()
                         + " is available in test methods, @BeforeEach and @AfterEach"));
-        return Objects.requireNonNull(PARAMETERS.get(parameter.getParameter().getType())).apply(run);
+        return Objects.requireNonNull(PARAMETERS.get(parameter.getParameter().getType()))
+                .apply(run);
     }
 
     @Override

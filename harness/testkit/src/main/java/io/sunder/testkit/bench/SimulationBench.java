@@ -129,16 +129,15 @@ public final class SimulationBench implements Callable<Integer> {
         ClusterRuntime process = Runtimes.named("process");
         ClusterRuntime simulation = Runtimes.named("simulation");
         SearchCost processes = episodes(process, 0, directory, runs);
-        RuntimeCosts early = new RuntimeCosts(
-                processes, episodes(simulation, memoryEpisodes, directory, runs), episodes);
+        RuntimeCosts early =
+                new RuntimeCosts(processes, episodes(simulation, memoryEpisodes, directory, runs), episodes);
         RuntimeCosts late = new RuntimeCosts(processes, episodes(simulation, 0, directory, runs), episodes);
         SimulationWorker.stopIdle();
         System.out.println(RuntimeCosts.HEADER);
         System.out.println(early.cpuRow("CPU seconds per episode, early"));
         System.out.println(late.cpuRow("CPU seconds per episode, late"));
         System.out.println(late.wallRow("elapsed per episode, late"));
-        RuntimeCosts first = new RuntimeCosts(
-                firstRun(process, directory), firstRun(simulation, directory), 1);
+        RuntimeCosts first = new RuntimeCosts(firstRun(process, directory), firstRun(simulation, directory), 1);
         System.out.println(first.cpuRow("CPU seconds of a first run"));
         System.out.println(first.wallRow("elapsed seconds of a first run"));
         System.out.printf(

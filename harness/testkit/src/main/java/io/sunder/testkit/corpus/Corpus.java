@@ -40,7 +40,8 @@ public final class Corpus {
         Map<Boolean, List<Trial>> byParallel = cases.stream()
                 .map(one -> one.trial(directory))
                 .filter(trial -> fresh || !isSaved(trial))
-                .collect(Collectors.partitioningBy(trial -> trial.settings().runtime().parallelism().isPresent()));
+                .collect(Collectors.partitioningBy(
+                        trial -> trial.settings().runtime().parallelism().isPresent()));
         TrialRunner runner = new TrialRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
         runner.runAll(Objects.requireNonNull(byParallel.get(true)), jobs, listener);
         runner.runAll(Objects.requireNonNull(byParallel.get(false)), 1, listener);

@@ -111,7 +111,9 @@ final class SendsAndReads {
                             send.value(),
                             event.process(),
                             event.kind(),
-                            invocation ? at : Objects.requireNonNull(sends.get(name)).invoked(),
+                            invocation
+                                    ? at
+                                    : Objects.requireNonNull(sends.get(name)).invoked(),
                             invocation ? NONE : at,
                             invocation ? EventType.INFO : event.type(),
                             send.offset()));

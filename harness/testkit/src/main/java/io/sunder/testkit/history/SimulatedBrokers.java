@@ -165,7 +165,9 @@ final class SimulatedBrokers {
         int old = leader(log.name());
         int next = 1 + old % BROKERS;
         boolean unclean = shape.contract().uncleanLeaderElection() && random.nextBoolean();
-        long kept = unclean ? Math.max(log.start(), Objects.requireNonNull(inSyncOffsets.get(log.name()))) : log.highWatermark();
+        long kept = unclean
+                ? Math.max(log.start(), Objects.requireNonNull(inSyncOffsets.get(log.name())))
+                : log.highWatermark();
         List<Integer> before = unclean ? List.of(old) : isr(old);
         observe(log.name(), old, before);
         epochs.merge(log.name(), 1, Integer::sum);

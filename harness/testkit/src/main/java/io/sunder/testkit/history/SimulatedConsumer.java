@@ -124,7 +124,9 @@ final class SimulatedConsumer extends SimulatedClient {
                 .forEach((partition, records) -> from.put(
                         // the log may have been truncated
                         partition,
-                        Math.min(Objects.requireNonNull(positionsBefore.get(partition)), records.get(0).offset())));
+                        Math.min(
+                                Objects.requireNonNull(positionsBefore.get(partition)),
+                                records.get(0).offset())));
         return new GeneratedEvent.Consumed(name, from, positions);
     }
 
@@ -194,7 +196,9 @@ final class SimulatedConsumer extends SimulatedClient {
 
     private boolean hasMore(String partition) {
         return !cluster.log(partition)
-                .visible(Objects.requireNonNull(positions.get(partition)), shape.contract().isolation())
+                .visible(
+                        Objects.requireNonNull(positions.get(partition)),
+                        shape.contract().isolation())
                 .isEmpty();
     }
 
@@ -248,7 +252,8 @@ final class SimulatedConsumer extends SimulatedClient {
             Map<SimulatedConsumer, Map<String, Long>> assigned = new LinkedHashMap<>();
             members.forEach(member -> assigned.put(member, new LinkedHashMap<>()));
             for (String partition : cluster.partitions()) {
-                Objects.requireNonNull(assigned.get(members.get(random.nextInt(members.size())))).put(partition, start(cluster.log(partition)));
+                Objects.requireNonNull(assigned.get(members.get(random.nextInt(members.size()))))
+                        .put(partition, start(cluster.log(partition)));
             }
             assigned.forEach((member, partitions) -> {
                 member.onAssigned(partitions);

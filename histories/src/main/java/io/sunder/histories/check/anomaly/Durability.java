@@ -157,8 +157,7 @@ public final class Durability {
             NavigableMap<Long, Long> sends = new TreeMap<>();
             IntStream.range(0, partition.index().sendsOutOfOrder() ? records.size() : 0)
                     .filter(partition.evidence()::survived)
-                    .forEach(survivor ->
-                            sends.merge(records.offset(survivor), records.invoked(survivor), Math::max));
+                    .forEach(survivor -> sends.merge(records.offset(survivor), records.invoked(survivor), Math::max));
             long[] latest = {Records.NONE};
             sends.replaceAll((offset, event) -> latest[0] = Math.max(latest[0], event));
             survivorSends = sends;

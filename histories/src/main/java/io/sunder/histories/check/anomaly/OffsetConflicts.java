@@ -73,7 +73,8 @@ public final class OffsetConflicts {
         List<Integer> strictestFirst = rows.stream()
                 .sorted(Comparator.comparing(
                                 (Integer row) -> partition.evidence().survived(row))
-                        .thenComparing(row -> Objects.requireNonNull(rulings.get(row)).answer())
+                        .thenComparing(
+                                row -> Objects.requireNonNull(rulings.get(row)).answer())
                         .thenComparingLong(this::lastShownCommitted)
                         .reversed())
                 .toList();

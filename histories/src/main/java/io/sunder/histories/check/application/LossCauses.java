@@ -105,10 +105,12 @@ final class LossCauses {
     private long nextResultSequence(Loss loss) {
         return finishedOffsets(loss.input.partition()).values().stream()
                 .flatMap(offsets -> Stream.ofNullable(offsets.higher(loss.input.offset())))
-                .flatMap(offset -> results
-                        .resultsOf(Objects.requireNonNull(inputs.in(loss.input.partition()).get(offset)))
-                        .stream()
-                        .limit(1))
+                .flatMap(offset ->
+                        results
+                                .resultsOf(Objects.requireNonNull(
+                                        inputs.in(loss.input.partition()).get(offset)))
+                                .stream()
+                                .limit(1))
                 .flatMap(result -> result.value().position().flatMap(trace::writerOf).stream())
                 .mapToLong(write -> write.exchange().sequence())
                 .max()

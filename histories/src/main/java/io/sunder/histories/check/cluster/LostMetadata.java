@@ -81,7 +81,9 @@ final class LostMetadata {
     private Optional<Finding> violation(long event, MetadataRead read, int newest) {
         long newestEvent = invoked.getOrDefault(newest, event);
         Set<Integer> keys = Set.copyOf(read.keys());
-        List<Integer> missing = required.entrySet().stream().filter(entry -> !keys.contains(entry.getKey()) && entry.getValue() < newestEvent).map(Map.Entry::getKey)
+        List<Integer> missing = required.entrySet().stream()
+                .filter(entry -> !keys.contains(entry.getKey()) && entry.getValue() < newestEvent)
+                .map(Map.Entry::getKey)
                 .toList();
         List<Integer> restored = read.keys().stream()
                 .filter(key -> deleted.getOrDefault(key, Long.MAX_VALUE) < newestEvent)
@@ -93,7 +95,8 @@ final class LostMetadata {
         String problem = missing.isEmpty()
                 ? "still has the keys " + restored + ", whose deletion"
                 : "lacks the keys " + missing + ", whose creation";
-        long committedEvent = Objects.requireNonNull(missing.isEmpty() ? deleted.get(restored.get(0)) : required.get(missing.get(0)));
+        long committedEvent =
+                Objects.requireNonNull(missing.isEmpty() ? deleted.get(restored.get(0)) : required.get(missing.get(0)));
         return Optional.of(NodeViolation.of(
                 AnomalyKind.LOST_METADATA,
                 node,

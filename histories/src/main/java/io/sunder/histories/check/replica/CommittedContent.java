@@ -124,7 +124,8 @@ final class CommittedContent {
                         log,
                         other,
                         offset,
-                        "; the transaction aborted, but the former commits it at offset " + Objects.requireNonNull(marker).offset())
+                        "; the transaction aborted, but the former commits it at offset "
+                                + Objects.requireNonNull(marker).offset())
                 : Optional.empty();
     }
 

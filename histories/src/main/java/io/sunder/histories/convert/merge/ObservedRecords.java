@@ -60,7 +60,9 @@ final class ObservedRecords {
 
     /** Returns the partitions in which a value was observed, in order of their names. */
     Stream<String> partitionsWith(String value) {
-        return byPartition.entrySet().stream().filter(partition -> partition.getValue().get(value) != ABSENT).map(Map.Entry::getKey);
+        return byPartition.entrySet().stream()
+                .filter(partition -> partition.getValue().get(value) != ABSENT)
+                .map(Map.Entry::getKey);
     }
 
     /** Returns whether a value was observed at several offsets of a partition. */

@@ -68,7 +68,8 @@ public final class EventJson {
         if (ofObserver && value.path("partitions").isObject()) {
             throw new MalformedEventException(
                     "the partitions must be the keys of the observer's value, found them inside \"partitions\"");
-        } else if (f.equals(ClientsAwaited.F) && !strings(value.path("problems")).isEmpty()) {
+        } else if (f.equals(ClientsAwaited.F)
+                && !strings(value.path("problems")).isEmpty()) {
             throw new MalformedEventException(
                     "a progress note must list its clients as objects in \"pending\", found \"problems\"");
         }

@@ -420,7 +420,10 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private LineBuffer startEvent(int process, EventType type, OperationKind kind) {
-        return tail().put(PROCESS).put(process).put(Objects.requireNonNull(TYPES.get(type))).put(Objects.requireNonNull(KINDS.get(kind)));
+        return tail().put(PROCESS)
+                .put(process)
+                .put(Objects.requireNonNull(TYPES.get(type)))
+                .put(Objects.requireNonNull(KINDS.get(kind)));
     }
 
     private LineBuffer tail() {

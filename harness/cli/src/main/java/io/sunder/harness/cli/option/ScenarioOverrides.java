@@ -126,7 +126,11 @@ public final class ScenarioOverrides {
             return cluster(settings);
         });
         if (TrustPolicy.isResult(Path.of(source))) {
-            trust.policy().require(Path.of(source), text, Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
+            trust.policy()
+                    .require(
+                            Path.of(source),
+                            text,
+                            Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
         }
         return scenario;
     }

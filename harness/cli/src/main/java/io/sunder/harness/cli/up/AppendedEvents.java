@@ -253,8 +253,7 @@ final class AppendedEvents implements AutoCloseable {
         TopicPartition partition = PartitionNames.parse(name);
         history.invokeEndOffsets(process, List.of(name));
         Map<TopicPartition, Long> ends = consumer.endOffsets(
-                        List.of(partition),
-                        Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())));
+                List.of(partition), Duration.ofNanos(Math.max(POLL_TIMEOUT.toNanos(), deadline - clock.nanoTime())));
         long end = Objects.requireNonNull(ends.get(partition));
         history.okEndOffsets(process, Map.of(name, end));
         history.assign(EventType.INVOKE, process, List.of(name), true, null);

@@ -72,7 +72,11 @@ final class CampaignSources {
         Map<String, String> settings = new LinkedHashMap<>();
         byName.forEach((name, source) -> settings.put(
                 name,
-                SettingsFile.describe(source.settings.scenario(), source.settings.runtime(), source.settings.images(), source.text)
+                SettingsFile.describe(
+                                source.settings.scenario(),
+                                source.settings.runtime(),
+                                source.settings.images(),
+                                source.text)
                         + reference.map(other -> ", " + other.describe()).orElse("")));
         return settings;
     }

@@ -51,8 +51,7 @@ final class SettingsFile {
         StringJoiner parts =
                 new StringJoiner(", ").add(Target.parse(scenario.target()).toString());
         parts.add("build " + TestedBuild.of(scenario).checksum());
-        parts.add("runtime " + runtime.name()
-                        + (runtime.mayUseImages() ? " with " + images : ""))
+        parts.add("runtime " + runtime.name() + (runtime.mayUseImages() ? " with " + images : ""))
                 .add("brokers " + cluster.brokers())
                 .add("controllers " + cluster.controllers());
         new TreeMap<>(SecretSettings.masked(cluster.properties()))

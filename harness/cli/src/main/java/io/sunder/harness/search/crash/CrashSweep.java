@@ -86,8 +86,7 @@ public final class CrashSweep {
                     + run.outcome().json() + " without an added crash; run the scenario without its faults");
         }
         this.directory = run.directory().resolve(CrashPointSummary.DIRECTORY);
-        if (run.modified()
-                || (run.runtime().replaysExactly() && run.simulated().isEmpty())) {
+        if (run.modified() || (run.runtime().replaysExactly() && run.simulated().isEmpty())) {
             throw new UsageException(
                     "the points belong to the run as it was; for another property, or for a simulation, run the scenario again");
         }

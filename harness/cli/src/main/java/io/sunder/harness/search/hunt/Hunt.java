@@ -178,8 +178,7 @@ public final class Hunt implements AutoCloseable {
             throws InterruptedException, IOException {
         this.stopCondition = stopCondition;
         this.listener = listener;
-        boolean fresh =
-                !settings.runtime().reusesClusters() || settings.base().isPresent();
+        boolean fresh = !settings.runtime().reusesClusters() || settings.base().isPresent();
         return run(() -> fresh ? new FreshClusterExecutor(runs) : new ReusedClusterExecutor(runs));
     }
 

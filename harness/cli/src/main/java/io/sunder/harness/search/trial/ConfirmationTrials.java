@@ -47,7 +47,9 @@ public final class ConfirmationTrials {
     public List<TrialResult> untilShown(IntFunction<Trial> trials, int limit, Symptom symptom)
             throws InterruptedException {
         return sample(
-                trials, symptom, results -> results.size() >= limit || results.stream().anyMatch(symptom::isShownBy));
+                trials,
+                symptom,
+                results -> results.size() >= limit || results.stream().anyMatch(symptom::isShownBy));
     }
 
     private List<TrialResult> sample(IntFunction<Trial> trials, Symptom symptom, Predicate<List<TrialResult>> enough)
@@ -75,7 +77,8 @@ public final class ConfirmationTrials {
                     + Runtimes.forConfirmation().name();
         }
         if (rate.trials() == 0) {
-            return "no replay on " + nodes() + " reached a verdict: " + replays.get(0).reason();
+            return "no replay on " + nodes() + " reached a verdict: "
+                    + replays.get(0).reason();
         }
         return (rate.hits() > 0 ? "confirmed on " + nodes() + " in " : "not confirmed on " + nodes() + ": shown in ")
                 + rate.hits() + " of " + rate.trials()

@@ -68,8 +68,7 @@ public final class Reference {
                 || (program.build().isPresent()
                         && program.build().equals(Target.parse(target).build()));
         RunSettings other = tested.withUnmodifiedTarget(target);
-        boolean sameImage = !tested.runtime().mayUseImages()
-                || tested.images().equals(other.images());
+        boolean sameImage = !tested.runtime().mayUseImages() || tested.images().equals(other.images());
         if (sameProgram
                 && sameImage
                 && tested.scenario()

@@ -1,10 +1,9 @@
 package io.sunder.harness.search.trial;
 
-import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
 import java.nio.file.Files;

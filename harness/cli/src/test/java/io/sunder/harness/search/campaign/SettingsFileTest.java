@@ -81,11 +81,8 @@ class SettingsFileTest {
         assertNotEquals(description, onProcesses(scenario, TEXT + "# changed\n"));
         assertNotEquals(
                 description,
-                onProcesses(
-                        scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), TEXT));
-        assertNotEquals(
-                description,
-                onProcesses(scenario.claiming(Claim.parse(List.of("durability"))), TEXT));
+                onProcesses(scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), TEXT));
+        assertNotEquals(description, onProcesses(scenario.claiming(Claim.parse(List.of("durability"))), TEXT));
         assertTrue(description.startsWith("kafka:4.4.0, ") && description.contains(", a=1, b=2, "), description);
     }
 
@@ -124,9 +121,7 @@ class SettingsFileTest {
     @Test
     void anotherImageIsAnotherBroker() {
         Scenario scenario = ScenarioFile.parse("calm.yaml", TEXT);
-        assertNotEquals(
-                inContainers(scenario, "mine:1"),
-                inContainers(scenario, "mine:2"));
+        assertNotEquals(inContainers(scenario, "mine:1"), inContainers(scenario, "mine:2"));
     }
 
     @Test

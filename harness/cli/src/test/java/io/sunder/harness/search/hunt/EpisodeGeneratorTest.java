@@ -205,7 +205,8 @@ class EpisodeGeneratorTest {
 
     @Test
     void featuresThatNoEpisodeCanHaveAreRefused() {
-        assertThatThrownBy(() -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("txn", "log"), Set.of())))
+        assertThatThrownBy(
+                        () -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("txn", "log"), Set.of())))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("--with");
         assertThatThrownBy(() -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("preempt"), Set.of())))
@@ -216,8 +217,8 @@ class EpisodeGeneratorTest {
 
     @Test
     void requiredTemplatesThatConflictAreNotDropped() {
-        assertThatThrownBy(
-                        () -> generator(Runtimes.named("process"), new FeatureChoice(Set.of("wipe", "kill-two"), Set.of())))
+        assertThatThrownBy(() ->
+                        generator(Runtimes.named("process"), new FeatureChoice(Set.of("wipe", "kill-two"), Set.of())))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("a loss of data");
 

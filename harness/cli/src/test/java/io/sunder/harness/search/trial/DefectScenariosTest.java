@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that the defect catalogue and the scenario library agree. */
 class DefectScenariosTest {
     private static DefectCatalogue catalogue() throws IOException {
-        return DefectCatalogue.parse(
-                Files.readString(Path.of("../../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv")));
+        return DefectCatalogue.parse(Files.readString(
+                Path.of("../../target-broker/src/main/resources/io/sunder/broker/defect/defects.tsv")));
     }
 
     @Test

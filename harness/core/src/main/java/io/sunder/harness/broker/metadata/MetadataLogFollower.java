@@ -188,7 +188,10 @@ public final class MetadataLogFollower implements AutoCloseable {
     }
 
     private static List<Integer> notLater(Map<Integer, Integer> epochs, int epoch) {
-        return epochs.entrySet().stream().filter(entry -> entry.getValue() <= epoch).map(Map.Entry::getKey).toList();
+        return epochs.entrySet().stream()
+                .filter(entry -> entry.getValue() <= epoch)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The result can change while the log is read, because the voter set is part of it. */

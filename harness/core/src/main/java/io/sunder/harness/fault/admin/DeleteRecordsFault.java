@@ -132,7 +132,8 @@ public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) im
         public Optional<String> witness() {
             if (requested && proof.isEmpty()) {
                 Map<String, Long> starts = new TreeMap<>(administrator.logStartOffsets(offsets.keySet()));
-                starts.entrySet().removeIf(start -> start.getValue() < Objects.requireNonNull(offsets.get(start.getKey())));
+                starts.entrySet()
+                        .removeIf(start -> start.getValue() < Objects.requireNonNull(offsets.get(start.getKey())));
                 proof = starts.entrySet().stream()
                         .findFirst()
                         .filter(unused -> starts.size() == offsets.size())

@@ -107,9 +107,9 @@ public final class KafkaAdministrator implements Administrator {
 
     private List<TopicPartitionInfo> partitions(String topic) {
         Map<String, TopicDescription> topics = await(
-                        "the topic " + topic + " cannot be described",
-                        admin.describeTopics(List.of(topic)).allTopicNames(),
-                        SHORT_TIMEOUT);
+                "the topic " + topic + " cannot be described",
+                admin.describeTopics(List.of(topic)).allTopicNames(),
+                SHORT_TIMEOUT);
         return Objects.requireNonNull(topics.get(topic)).partitions();
     }
 
@@ -233,10 +233,11 @@ public final class KafkaAdministrator implements Administrator {
     public Map<String, String> settings(SettingsOwner owner) {
         ConfigResource resource = resource(owner);
         Map<ConfigResource, Config> configs = await(
-                        "the settings of " + owner + " cannot be read",
-                        admin.describeConfigs(List.of(resource)).all(),
-                        REQUEST_TIMEOUT);
-        Collection<ConfigEntry> entries = Objects.requireNonNull(configs.get(resource)).entries();
+                "the settings of " + owner + " cannot be read",
+                admin.describeConfigs(List.of(resource)).all(),
+                REQUEST_TIMEOUT);
+        Collection<ConfigEntry> entries =
+                Objects.requireNonNull(configs.get(resource)).entries();
         Map<String, String> settings = new HashMap<>();
         for (ConfigEntry entry : entries) {
             if (entry.value() != null && isSetOn(entry.source(), owner)) {
@@ -299,7 +300,9 @@ public final class KafkaAdministrator implements Administrator {
         var options = new DescribeLogDirsOptions().timeoutMs((int) LOG_DIRS_TIMEOUT.toMillis());
         Map<String, LogDirDescription> directories = await(
                 "the log directories of broker-" + broker + " cannot be described",
-                Objects.requireNonNull(admin.describeLogDirs(List.of(id), options).descriptions().get(id)),
+                Objects.requireNonNull(admin.describeLogDirs(List.of(id), options)
+                        .descriptions()
+                        .get(id)),
                 SHORT_TIMEOUT);
         List<LogDirState> states = new ArrayList<>();
         new TreeMap<>(directories)

@@ -120,7 +120,9 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
             }
             if (!round.isEmpty()) {
                 moved.addAll(round.keySet());
-                administrator.alterReassignments(round).forEach(partition -> count(partition, Objects.requireNonNull(round.get(partition))));
+                administrator
+                        .alterReassignments(round)
+                        .forEach(partition -> count(partition, Objects.requireNonNull(round.get(partition))));
             }
         }
 
@@ -134,10 +136,10 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
         }
 
         private List<Integer> originalReplicas(String partition) {
-        return Objects.requireNonNull(original.get(partition));
-    }
+            return Objects.requireNonNull(original.get(partition));
+        }
 
-    private List<Integer> drawReplicas(String partition) {
+        private List<Integer> drawReplicas(String partition) {
             int factor = originalReplicas(partition).size();
             int count = Math.max(minReplicas(factor), factor - 1 + random.nextInt(3));
             return Shuffle.of(brokers, random).stream().limit(count).toList();

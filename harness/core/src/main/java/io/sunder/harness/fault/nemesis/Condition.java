@@ -192,8 +192,8 @@ public sealed interface Condition
                 }
                 return now.equals(initial)
                         ? Optional.empty()
-                        : Optional.of(partition + " is led by " + now.getAsInt() + ", initially by "
-                                + initial.getAsInt());
+                        : Optional.of(
+                                partition + " is led by " + now.getAsInt() + ", initially by " + initial.getAsInt());
             };
         }
 

@@ -1,6 +1,5 @@
 package io.sunder.harness.io.files;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -14,8 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the jars that one of Sunder's modules needs, so that another JVM can run it. The build records the runtime
@@ -66,7 +64,9 @@ public final class ModuleClassPath {
     private static List<String> dependencies(String artifactId) throws IOException {
         try (InputStream in = dependencyList(artifactId).openStream()) {
             String list = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return Stream.of(list.split(":", -1)).map(jar -> artifactId(Path.of(jar))).toList();
+            return Stream.of(list.split(":", -1))
+                    .map(jar -> artifactId(Path.of(jar)))
+                    .toList();
         }
     }
 

@@ -114,7 +114,9 @@ public final class SecretSettings {
 
     /** Returns the names of the settings with masked secrets. */
     public static List<String> missing(Map<String, String> settings) {
-        return settings.entrySet().stream().filter(setting -> isMasked(setting.getValue())).map(Map.Entry::getKey)
+        return settings.entrySet().stream()
+                .filter(setting -> isMasked(setting.getValue()))
+                .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
     }

@@ -85,7 +85,10 @@ public final class YamlValue {
     /** Returns the absolute directory of the document's file, or the working directory if it is not from a file. */
     public Path directory() {
         File file = new File(source).getAbsoluteFile();
-        return (file.isFile() ? Objects.requireNonNull(file.toPath().getParent()) : Path.of("").toAbsolutePath()).normalize();
+        return (file.isFile()
+                        ? Objects.requireNonNull(file.toPath().getParent())
+                        : Path.of("").toAbsolutePath())
+                .normalize();
     }
 
     public ScenarioException error(String problem) {

@@ -149,12 +149,12 @@ final class MessageDecoder {
     }
 
     MessageBody decodeRequest(RequestHeader header, ByteBuffer body) {
-        return Objects.requireNonNull(requests.get(header.apiKey())).apply(header.apiKey().messageType.newRequest(), body, header.apiVersion());
+        return Objects.requireNonNull(requests.get(header.apiKey()))
+                .apply(header.apiKey().messageType.newRequest(), body, header.apiVersion());
     }
 
     MessageBody decodeResponse(RequestHeader request, ByteBuffer body) {
-        return Objects.requireNonNull(responses
-                .get(request.apiKey()))
+        return Objects.requireNonNull(responses.get(request.apiKey()))
                 .apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
     }
 

@@ -105,7 +105,9 @@ public final class TraceRecorder implements AutoCloseable {
     public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
-        proxies.entrySet().stream().filter(proxy -> proxy.getValue().isFromInstance()).map(Map.Entry::getKey)
+        proxies.entrySet().stream()
+                .filter(proxy -> proxy.getValue().isFromInstance())
+                .map(Map.Entry::getKey)
                 .forEach(exactProxies::add);
         TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
         activity = traffic.activity();

@@ -86,7 +86,8 @@ final class InputFeed implements InputWorker.Feed {
                             RecordCodec.encode(
                                     record,
                                     Optional.ofNullable(printed.get(record.number())),
-                                    Objects.requireNonNull(partitions.get(topicOf(record).name())))))
+                                    Objects.requireNonNull(
+                                            partitions.get(topicOf(record).name())))))
                     .toList();
         } catch (ListingException | IllegalArgumentException e) {
             throw running.failure(String.valueOf(e.getMessage()));

@@ -32,7 +32,8 @@ final class InstanceRecovery {
     /** Describes an instance that keeps exiting, if there is one. */
     Optional<String> keepsExiting() {
         return running.deployment().all().stream()
-                .filter(instance -> instance.failures() - Objects.requireNonNull(earlierFailures.get(instance)) >= MAX_FAILURES)
+                .filter(instance ->
+                        instance.failures() - Objects.requireNonNull(earlierFailures.get(instance)) >= MAX_FAILURES)
                 .findFirst()
                 .map(instance -> instance.lastFailure().orElseThrow().describe() + " (" + MAX_FAILURES
                         + " exits after the last heal)");

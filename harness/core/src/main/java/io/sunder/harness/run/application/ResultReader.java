@@ -154,7 +154,8 @@ final class ResultReader {
         try {
             return records.stream()
                     .map(record -> RecordCodec.decode(
-                            record, Objects.requireNonNull(decoded.get(List.of(command.get(), RecordCodec.toDecode(record))))))
+                            record,
+                            Objects.requireNonNull(decoded.get(List.of(command.get(), RecordCodec.toDecode(record))))))
                     .toList();
         } catch (IllegalArgumentException e) {
             throw new ListingException(String.valueOf(e.getMessage()), true);

@@ -204,7 +204,10 @@ public final class ContractObserver implements ContractListener {
 
     /** Returns the topics that a broker must be asked about. */
     synchronized List<String> awaited(int broker) {
-        return topics.entrySet().stream().filter(topic -> source == Source.REQUESTS_AND_REPORTS || topic.getValue().unconfirmed.containsKey(broker)).map(Map.Entry::getKey)
+        return topics.entrySet().stream()
+                .filter(topic -> source == Source.REQUESTS_AND_REPORTS
+                        || topic.getValue().unconfirmed.containsKey(broker))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

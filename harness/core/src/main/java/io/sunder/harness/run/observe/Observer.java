@@ -98,7 +98,9 @@ public final class Observer implements AutoCloseable {
         repeat(INTERVAL, () -> {
             Map<Integer, Response> fresh = fresh();
             journal.observed(
-                    Source.CLUSTER, ClusterView.merge(states(fresh)).toReports(broker -> Objects.requireNonNull(fresh.get(broker)).asOfEvent));
+                    Source.CLUSTER,
+                    ClusterView.merge(states(fresh))
+                            .toReports(broker -> Objects.requireNonNull(fresh.get(broker)).asOfEvent));
         });
     }
 

@@ -43,8 +43,8 @@ public record QuorumAdmin(BrokerCluster cluster, ControllerObserver observer) im
         if (leader.isEmpty() || voter.isEmpty()) {
             return Errors.NOT_LEADER_OR_FOLLOWER;
         }
-        try (QuorumClient client =
-                new QuorumClient(Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
+        try (QuorumClient client = new QuorumClient(
+                Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
             return request.send(client, voter.get());
         } catch (IOException e) {
             return Errors.NETWORK_EXCEPTION;

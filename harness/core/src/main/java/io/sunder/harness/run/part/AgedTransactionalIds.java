@@ -142,8 +142,8 @@ public final class AgedTransactionalIds {
 
     /** Returns the brokers of each partition of the transaction log, with its leader first. */
     private Optional<Map<String, List<Integer>>> replicas() {
-        return KafkaAdministrator.tryGet(
-                        Objects.requireNonNull(admin.describeTopics(List.of(TOPIC)).topicNameValues().get(TOPIC)))
+        return KafkaAdministrator.tryGet(Objects.requireNonNull(
+                        admin.describeTopics(List.of(TOPIC)).topicNameValues().get(TOPIC)))
                 .filter(topic -> topic.partitions().stream().allMatch(partition -> partition.leader() != null))
                 .map(topic -> {
                     Map<String, List<Integer>> replicas = new HashMap<>();
@@ -194,7 +194,8 @@ public final class AgedTransactionalIds {
                 result.get();
             }
         } catch (ExecutionException e) {
-            throw failure(TOPIC + " rejected a record: " + Objects.requireNonNull(e.getCause()).getMessage());
+            throw failure(TOPIC + " rejected a record: "
+                    + Objects.requireNonNull(e.getCause()).getMessage());
         }
     }
 
@@ -230,10 +231,13 @@ public final class AgedTransactionalIds {
         if (states.isEmpty()) {
             return Optional.of("the coordinator did not describe the aged transactional ids");
         }
-        List<String> exhausted = producerIds.entrySet().stream().filter(aged -> {
-TransactionDescription state = Objects.requireNonNull(states.get().get(aged.getKey()));
-return state.producerId() != aged.getValue() || state.producerEpoch() >= LAST_EPOCH;
-}).map(Map.Entry::getKey)
+        List<String> exhausted = producerIds.entrySet().stream()
+                .filter(aged -> {
+                    TransactionDescription state =
+                            Objects.requireNonNull(states.get().get(aged.getKey()));
+                    return state.producerId() != aged.getValue() || state.producerEpoch() >= LAST_EPOCH;
+                })
+                .map(Map.Entry::getKey)
                 .toList();
         LOG.info("transactional ids that exhausted their epochs: {}", exhausted);
         return exhausted.isEmpty()

@@ -65,7 +65,8 @@ public record BrokerComparison(Duration limit, Clock clock, BooleanSupplier stop
                             brokers.numbers(),
                             broker -> controllers
                                     .committed()
-                                    .flatMap(topics -> compare(topics, broker, Objects.requireNonNull(connections.get(broker)), logDirs)));
+                                    .flatMap(topics -> compare(
+                                            topics, broker, Objects.requireNonNull(connections.get(broker)), logDirs)));
             if (!run.stop().isRequested()) {
                 journal.observed(result);
             }

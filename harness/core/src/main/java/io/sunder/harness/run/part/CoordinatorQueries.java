@@ -114,10 +114,13 @@ public final class CoordinatorQueries {
     private List<TopicPartition> offsetsPartitions() throws InterruptedException {
         String topic = Topic.GROUP_METADATA_TOPIC_NAME;
         Request<List<TopicPartition>> request = () -> {
-            List<TopicPartition> partitions =
-                    await(Objects.requireNonNull(admin.describeTopics(List.of(topic)).topicNameValues().get(topic))).partitions().stream()
-                            .map(partition -> new TopicPartition(topic, partition.partition()))
-                            .toList();
+            List<TopicPartition> partitions = await(Objects.requireNonNull(admin.describeTopics(List.of(topic))
+                            .topicNameValues()
+                            .get(topic)))
+                    .partitions()
+                    .stream()
+                    .map(partition -> new TopicPartition(topic, partition.partition()))
+                    .toList();
             await(admin.describeProducers(partitions).all());
             return partitions;
         };

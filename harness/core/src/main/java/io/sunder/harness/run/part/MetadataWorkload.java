@@ -276,7 +276,9 @@ public final class MetadataWorkload implements AutoCloseable {
     }
 
     private List<Integer> brokersWith(int marker) {
-        return reads.entrySet().stream().filter(read -> read.getValue().stream().anyMatch(key -> key >= marker)).map(Map.Entry::getKey)
+        return reads.entrySet().stream()
+                .filter(read -> read.getValue().stream().anyMatch(key -> key >= marker))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -297,8 +299,8 @@ public final class MetadataWorkload implements AutoCloseable {
         if (leader.isEmpty()) {
             return Optional.empty();
         }
-        try (QuorumClient client =
-                new QuorumClient(Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
+        try (QuorumClient client = new QuorumClient(
+                Objects.requireNonNull(cluster.controllerAddresses().get(leader.getAsInt())), TIMEOUT)) {
             return client.describe();
         } catch (IOException e) {
             return Optional.empty();

@@ -142,7 +142,9 @@ public final class TestBed implements AutoCloseable {
                             .jvm()
                             .filter(any -> !cluster.hasCombinedNodes())
                             .map(JvmTarget::metadataDecoder),
-                    run.settings().runtime().replaysExactly() ? TraceRecorder.Mode.INLINE : TraceRecorder.Mode.BACKGROUND);
+                    run.settings().runtime().replaysExactly()
+                            ? TraceRecorder.Mode.INLINE
+                            : TraceRecorder.Mode.BACKGROUND);
         }
         requireTraceForEvents();
         writeEngineAddresses(run.directory().links());

@@ -1,15 +1,12 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.harness.io.files.ModuleClassPath;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.harness.broker.ApacheKafka;
-import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.histories.history.EventType;
 import io.sunder.workloads.adapter.JavaAdapter;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Setting;
@@ -22,8 +19,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The meaning of a workload's {@code client}: the built-in client, another kafka-clients release, or a program. */
 public final class ClientChoice {
@@ -103,7 +98,9 @@ public final class ClientChoice {
                 ApacheKafka.clients(client.substring(RELEASE.length()), CacheDirectory.find(), console::progress)
                         .stream();
         // The adapter must not get Sunder's own Kafka client.
-        Stream<Path> adapter = Stream.concat(Stream.of(ModuleClassPath.location("sunder-workloads")), ModuleClassPath.of("sunder-histories").stream());
+        Stream<Path> adapter = Stream.concat(
+                Stream.of(ModuleClassPath.location("sunder-workloads")),
+                ModuleClassPath.of("sunder-histories").stream());
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",

@@ -73,7 +73,7 @@ public record RunSettings(
             LinkEngine engine,
             Duration readyTimeout,
             ClusterRuntime runtime,
-        ImageSettings images) {
+            ImageSettings images) {
         this(scenario, text, store, engine, readyTimeout, runtime, images, List.of(), SimulationOptions.DEFAULT);
     }
 
@@ -95,8 +95,7 @@ public record RunSettings(
         properties.keySet().removeIf(name -> name.split("@", 2)[0].equals(BuiltInBroker.DEFECT_PROPERTY));
         Scenario other =
                 scenario.withTarget(target).withCluster(scenario.cluster().withProperties(properties));
-        ImageSettings kept = new ImageSettings(
-                Optional.empty(), Optional.empty(), images.toxiproxy());
+        ImageSettings kept = new ImageSettings(Optional.empty(), Optional.empty(), images.toxiproxy());
         return new RunSettings(other, text, store, engine, readyTimeout, runtime, kept, jvmOptions, simulation);
     }
 

@@ -80,7 +80,8 @@ public final class DockerCluster extends BrokerCluster {
             ContainerAddresses addresses = new ContainerAddresses(
                     network.subnet(),
                     spec.topology(),
-                    port -> Objects.requireNonNull(engines.get(Addresses.CLIENT)).hostAddress(port));
+                    port -> Objects.requireNonNull(engines.get(Addresses.CLIENT))
+                            .hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
             Optional<RealToxiproxy> toxiproxy =
                     images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));

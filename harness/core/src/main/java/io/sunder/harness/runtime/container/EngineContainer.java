@@ -90,7 +90,11 @@ record EngineContainer(
         install.accept(new ContainerFiles(daemon, id));
         daemon.call("start container " + command.getName(), docker -> docker.startContainerCmd(id));
         Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);
-        return new EngineContainer(daemon, id, hostAddresses, new EngineAddress(Objects.requireNonNull(hostAddresses.get(API_PORT)), token));
+        return new EngineContainer(
+                daemon,
+                id,
+                hostAddresses,
+                new EngineAddress(Objects.requireNonNull(hostAddresses.get(API_PORT)), token));
     }
 
     /** Returns the address at which the harness reaches a container port. */

@@ -1,8 +1,6 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.io.files.ModuleClassPath;
-import io.sunder.harness.broker.ProgramFiles;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.proxy.EngineMain;
 import java.nio.file.Files;
 import java.nio.file.Path;

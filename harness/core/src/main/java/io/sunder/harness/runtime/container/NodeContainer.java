@@ -1,6 +1,5 @@
 package io.sunder.harness.runtime.container;
 
-import io.sunder.harness.cluster.DataChange;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.command.SyncDockerCmd;
 import io.sunder.harness.broker.Node;
@@ -11,6 +10,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;

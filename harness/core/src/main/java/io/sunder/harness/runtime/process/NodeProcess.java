@@ -1,12 +1,12 @@
 package io.sunder.harness.runtime.process;
 
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;

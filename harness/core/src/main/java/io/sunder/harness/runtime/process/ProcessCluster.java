@@ -88,7 +88,13 @@ public final class ProcessCluster extends BrokerCluster {
                 NodeFiles files = NodeFiles.of(directory, node);
                 Optional<MountedDisk> disk = Optional.ofNullable(disks.get(node));
                 processes.add(new NodeProcess(
-                        node, files, spec, Objects.requireNonNull(commands.get(node)), claim.addresses().boundBy(node), record, disk));
+                        node,
+                        files,
+                        spec,
+                        Objects.requireNonNull(commands.get(node)),
+                        claim.addresses().boundBy(node),
+                        record,
+                        disk));
             }
             return new ProcessCluster(spec, claim, credentials, record, processes);
         } catch (RuntimeException e) {
@@ -147,8 +153,8 @@ public final class ProcessCluster extends BrokerCluster {
         }));
         List<MeshCheck.NodeConnections> seen = new ArrayList<>();
         ConnectionTable.of(live.keySet())
-                .forEach((pid, connections) ->
-                        seen.add(new MeshCheck.NodeConnections(Objects.requireNonNull(live.get(pid)), "pid " + pid, connections)));
+                .forEach((pid, connections) -> seen.add(new MeshCheck.NodeConnections(
+                        Objects.requireNonNull(live.get(pid)), "pid " + pid, connections)));
         return seen;
     }
 

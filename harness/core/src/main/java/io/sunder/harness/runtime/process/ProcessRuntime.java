@@ -22,7 +22,8 @@ public final class ProcessRuntime implements ClusterRuntime {
     @Override
     public LinkedCluster create(ClusterRequest request) {
         return LinkedCluster.withLocalLinks(
-                request, mesh -> ProcessCluster.create(request.spec(), request.directory(), request.console()::progress));
+                request,
+                mesh -> ProcessCluster.create(request.spec(), request.directory(), request.console()::progress));
     }
 
     @Override

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the writes of a simulated program to sockets and to {@code SUNDER_DATA}, and refuses connections to the outside. */
 final class ProgramEffects implements SocketObserver, MountedFiles {
-    private static final Pattern JDK =
-            Pattern.compile("(java|jdk|sun|io\\.sunder\\.(simulator|harness\\.(runtime\\.simulation|application)))\\..*");
+    private static final Pattern JDK = Pattern.compile(
+            "(java|jdk|sun|io\\.sunder\\.(simulator|harness\\.(runtime\\.simulation|application)))\\..*");
     private static final Pattern CLIENTS = Pattern.compile("org\\.apache\\.kafka\\.(clients|common)\\..*");
 
     private final SimulatedProcess process;

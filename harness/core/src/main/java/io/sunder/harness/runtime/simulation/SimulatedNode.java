@@ -1,6 +1,5 @@
 package io.sunder.harness.runtime.simulation;
 
-import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeLayout;
@@ -8,6 +7,7 @@ import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;

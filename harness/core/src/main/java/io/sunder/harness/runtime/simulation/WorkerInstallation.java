@@ -1,6 +1,5 @@
 package io.sunder.harness.runtime.simulation;
 
-import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.broker.Target;
@@ -8,13 +7,12 @@ import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
-import io.sunder.histories.history.write.HistoryRecorder;
+import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.simulator.RewriteCache;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.simulator.SimulatorJvm;
 import io.sunder.simulator.rewrite.MissingHookPointException;
 import io.sunder.simulator.shim.ProcessLog;
-import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,10 +23,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.SystemUtils;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.metadata.PartitionRecord;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The JDK and the rewritten jars with which workers run. They are prepared once in a JVM, and cached on disk between

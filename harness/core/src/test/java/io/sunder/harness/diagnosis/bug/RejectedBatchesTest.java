@@ -3,7 +3,6 @@ package io.sunder.harness.diagnosis.bug;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Tag;
 import io.sunder.harness.RunResult;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.diagnosis.baseline.Baseline;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
