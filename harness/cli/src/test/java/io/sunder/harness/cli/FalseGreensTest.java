@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.Results;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attempts to get the exit code 0 without the work having been done. The tests write the results themselves. */
+@Tag("ci")
 class FalseGreensTest {
     private static final String HUNT = "hunt --target target-broker --budget 0s --folder ~h";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.proxy.flow.EngineMetrics;
 import java.io.IOException;
 import java.net.Socket;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests effects that an established connection survives without data loss. */
+@Tag("ci")
 class LosslessEffectsTest {
     private EchoLink link;
     private Socket established;

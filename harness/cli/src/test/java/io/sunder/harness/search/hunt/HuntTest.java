@@ -3,6 +3,7 @@ package io.sunder.harness.search.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.SyntheticRun;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs hunts through their Java entry point, with example histories instead of clusters. */
+@Tag("ci")
 class HuntTest {
     private static final Path EXAMPLES = Path.of("../../histories/examples");
     private static final CheckedHistory VALID = example("healed-partition");

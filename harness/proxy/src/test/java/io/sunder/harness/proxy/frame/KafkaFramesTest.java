@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.sunder.harness.proxy.ServerFixture;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Kafka-aware toxics between raw client and server sockets. */
+@Tag("ci")
 class KafkaFramesTest {
     private static final Uuid ORDERS = new Uuid(7, 8);
 
