@@ -3,7 +3,6 @@ package io.sunder.harness.search.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import com.github.luben.zstd.ZstdOutputStream;
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.diagnosis.SyntheticRun;
@@ -44,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
