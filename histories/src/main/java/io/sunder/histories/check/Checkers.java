@@ -10,6 +10,7 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
+import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
 import io.sunder.histories.check.anomaly.EpochOrder;
@@ -123,7 +124,6 @@ final class Checkers {
             entry("cycles", TransactionCycles::check, ATOMICITY));
 
     private static final List<Entry<RunEvidence>> OF_THE_RUN = List.of(
-            entry("coverage", TestedOperations::check, Guarantee.values()),
             entry("the coverage of dumps", TestedDumps::check, Guarantee.values()),
             entry("the writes of your clients", ExternalWrites::check, DURABILITY, NO_DUPLICATES),
             entry("missing evidence", UnknownReasons::check, Guarantee.values()),
@@ -204,7 +204,10 @@ final class Checkers {
         Report report = new Report(history, maxExamples, filter);
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         reports.add(report);
-        return CheckResult.merge(List.of(report.result(), run.partitions()));
+        // The operations in an application's history are Sunder's own: its input, and its queries.
+        boolean application = history.header().flatMap(HistoryHeader::application).isPresent();
+        return CheckResult.merge(
+                List.of(report.result(), application ? run.partitions().withoutComparisons() : run.partitions()));
     }
 
     /** Returns the trace as the checkers have seen it. */
@@ -229,6 +232,16 @@ final class Checkers {
         HistoryIndex history = partition.history();
         int number = partition.number();
         PartitionIndex index = history.partition(number);
+        Optional<Long> lastReadNanos = Durability.lastUnverifiedRead(partition).map(history.times()::time);
+        if (lastReadNanos.isPresent()) {
+            report.untested(DURABILITY, "losses after a read", "there is no final read");
+        }
+        if (index.records().hasReadsWithoutOffset()) {
+            String why = "the history has reads without offsets";
+            report.untested(DURABILITY, "losses after a read", why);
+            List.of(MONOTONIC_READS, ORDER, CONSISTENT_READS)
+                    .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
+        }
         report.add(new PartitionSummary(
                 index.name(),
                 IncompleteReads.incompleteRead(history, number),
@@ -244,7 +257,7 @@ final class Checkers {
                                 .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
                                 .orElse(sends)),
                 CleanedRecords.count(history, number),
-                index.records().hasReadsWithoutOffset(),
+                lastReadNanos,
                 DumpCoverage.of(index.name(), index.replicas().dumpedLogs())));
     }
 }

@@ -1,5 +1,13 @@
 package io.sunder.histories.check;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Verdict.Availability;
+import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
@@ -27,6 +35,8 @@ import java.util.stream.Collectors;
  * if a guarantee is violated, and not valid if one is undecided, or was claimed and not checked.
  */
 final class GuaranteeTable {
+    private static final Gap NO_FETCHES = new Gap("the invariants", "the trace has no fetches of followers");
+
     private final CheckResult result;
     private final List<Findings> listed;
     private final List<Findings> breaches;
@@ -74,7 +84,7 @@ final class GuaranteeTable {
         return Findings.mergeRoles(all.stream()
                 .filter(found -> found.role() != Role.CONSEQUENCE
                         || found.anomalyClass().compareTo(worstCause) > 0
-                        || claim.guarantees().contains(found.kind().guarantee()))
+                        || claim.has(found.kind().guarantee()))
                 .toList());
     }
 
@@ -123,7 +133,16 @@ final class GuaranteeTable {
                 result.records(),
                 breaches,
                 result.application(),
-                new TestedDumps(result).headline());
+                Stream.concat(verifiedUntil().stream(), new TestedDumps(result).headline().stream()).toList());
+    }
+
+    /** Returns the clause for the first line if records may have been lost after their last read. */
+    private Optional<String> verifiedUntil() {
+        return result.partitions().stream()
+                .flatMap(partition -> partition.lastReadNanos().stream())
+                .max(Comparator.naturalOrder())
+                .map(nanos -> "there is no final read, so each record was verified only until its last read"
+                        + (nanos > 0 ? ", at " + Extent.seconds(nanos) + " or earlier" : ""));
     }
 
     private GuaranteeResult of(Guarantee guarantee) {
@@ -161,14 +180,52 @@ final class GuaranteeTable {
     }
 
     private GuaranteeResult unbroken(Guarantee guarantee, List<Gap> gaps) {
-        String evidence = result.tested().stream()
-                .filter(tested -> tested.guarantee() == guarantee)
-                .map(CheckResult.Tested::evidence)
-                .collect(Collectors.joining("; "));
-        if (!evidence.isEmpty()) {
-            return new GuaranteeResult(guarantee, Status.HELD, evidence, gaps);
+        Map<Unit, Long> counts = new LinkedHashMap<>();
+        result.comparisons().stream()
+                .filter(made -> made.guarantee() == guarantee)
+                .forEach(made -> counts.merge(made.unit(), made.count(), Long::sum));
+        if (counts.isEmpty()) {
+            List<Gap> reasons = gaps.isEmpty() ? List.of(lackOfEvidence(guarantee)) : gaps;
+            return new GuaranteeResult(guarantee, Status.NOT_CHECKED, reasons.get(0).why(), reasons);
         }
-        List<Gap> reasons = gaps.isEmpty() ? List.of(TestedOperations.lackOfEvidence(guarantee)) : gaps;
-        return new GuaranteeResult(guarantee, Status.NOT_CHECKED, reasons.get(0).why(), reasons);
+        List<String> clauses = new ArrayList<>();
+        counts.forEach((unit, count) -> clauses.add(unit.describe(count)));
+        if (guarantee == Guarantee.AVAILABILITY && result.application().isEmpty()) {
+            longest(Availability::longestMs).ifPresent(time -> clauses.add("longest outage " + time));
+            longest(Availability::longestReadDelayMs).ifPresent(time -> clauses.add("longest read delay " + time));
+        }
+        return new GuaranteeResult(guarantee, Status.HELD, String.join("; ", clauses), gaps);
+    }
+
+    private Optional<String> longest(Function<Availability, Long> millis) {
+        return result.partitions().stream()
+                .flatMap(partition -> partition.availability().stream())
+                .map(millis)
+                .max(Comparator.naturalOrder())
+                .map(longest -> Extent.seconds(TimeUnit.MILLISECONDS.toNanos(longest)));
+    }
+
+    /** Returns why nothing was compared, if no checker has given a reason. */
+    private Gap lackOfEvidence(Guarantee guarantee) {
+        if (result.application().isPresent()) {
+            return switch (guarantee) {
+                case DURABILITY -> new Gap("writes", "no write of the application to Kafka was read back");
+                case MONOTONIC_READS, CONSISTENT_READS -> new Gap("reads", "the application's reads are not recorded");
+                case ATOMICITY -> new Gap("transactions", "the application's transactions are not recorded");
+                case NO_DUPLICATES, ORDER, PROCESSING -> new Gap("results", "no results could be compared");
+                case REPLICATION -> NO_FETCHES;
+                case AVAILABILITY -> new Gap("the recovery", "the application did not finish any input");
+            };
+        }
+        return switch (guarantee) {
+            case DURABILITY, NO_DUPLICATES -> new Gap("writes", "no acknowledged record was read back");
+            case ORDER -> new Gap("writes", "no record was sent after another of its partition");
+            case MONOTONIC_READS -> new Gap("reads", "no consumer kept a position while the log could change");
+            case CONSISTENT_READS -> new Gap("reads", "no record was both sent and read, or read twice");
+            case ATOMICITY -> new Gap("transactions", "no transaction was read back");
+            case PROCESSING -> new Gap("committed offsets and results", "no group or application processed records");
+            case REPLICATION -> NO_FETCHES;
+            case AVAILABILITY -> new Gap("outages", "no acknowledgement with a time follows a recovery");
+        };
     }
 }

@@ -32,8 +32,9 @@ final class TestedDumps {
         if (tested.isEmpty()) {
             return;
         }
+        long compared = tested.dumps.stream().map(DumpCoverage::compared).mapToLong(DumpCoverage::size).sum();
         tested.offsets(DumpCoverage::compared, MAX_PARTITIONS_IN_TABLE)
-                .ifPresent(offsets -> report.tested(Guarantee.REPLICATION, "the replicas agree on " + offsets));
+                .ifPresent(offsets -> report.compared(Guarantee.REPLICATION, compared, "offset", "the replicas agree on " + offsets));
         tested.offsets(DumpCoverage::alone, MAX_PARTITIONS_IN_TABLE)
                 .ifPresent(offsets ->
                         report.untested(Guarantee.REPLICATION, "other replicas", "only one dump has " + offsets));
@@ -46,14 +47,9 @@ final class TestedDumps {
     private void producers(Report report) {
         long batches = dumps.stream().mapToLong(DumpCoverage::producerBatches).sum();
         long markers = dumps.stream().mapToLong(DumpCoverage::markers).sum();
-        if (batches > 0) {
-            String evidence = counted(batches, "dumped write") + " with a producer id";
-            report.tested(Guarantee.NO_DUPLICATES, evidence);
-            report.tested(Guarantee.ORDER, evidence);
-        }
-        if (markers > 0) {
-            report.tested(Guarantee.AVAILABILITY, counted(markers, "dumped marker") + ", and no transaction hangs");
-        }
+        Stream.of(Guarantee.NO_DUPLICATES, Guarantee.ORDER)
+                .forEach(guarantee -> report.compared(guarantee, batches, "dumped write", "%s with a producer id"));
+        report.compared(Guarantee.AVAILABILITY, markers, "dumped marker", "%s, and no transaction hangs");
     }
 
     private static void withoutClients(Report report) {

@@ -33,6 +33,11 @@ public final class Claim {
         return guarantees;
     }
 
+    /** Returns whether a guarantee is claimed. */
+    public boolean has(Guarantee guarantee) {
+        return guarantees.contains(guarantee);
+    }
+
     /** Returns a contract with the claimed settings in place of its own. */
     public Contract applyTo(Contract contract) {
         return settings.applyTo(contract);

@@ -27,8 +27,11 @@ public final class GuaranteeText {
 
     /** Summarizes the findings that break one guarantee, which have the same class and are in report order. */
     public static String summary(List<Findings> breaches, RecordCounts records) {
-        if (breaches.get(0).kind().guarantee() == Guarantee.DURABILITY && records.lost() > 0) {
-            return counted(records.lost(), "record") + " lost: " + place(breaches);
+        long lost = breaches.get(0).anomalyClass() == AnomalyClass.VIOLATION ? records.forbidden() : records.lost();
+        if (breaches.get(0).kind().guarantee() == Guarantee.DURABILITY && lost > 0) {
+            long others = records.lost() - lost;
+            return counted(lost, "record") + " lost: " + place(breaches)
+                    + (others == 0 ? "" : "; the loss of " + counted(others, "other") + " is not a violation");
         }
         int more = breaches.size() - MAX_KINDS;
         return breaches.stream().limit(MAX_KINDS).map(GuaranteeText::describe).collect(Collectors.joining("; "))
@@ -101,7 +104,7 @@ public final class GuaranteeText {
      *
      * @param breaches the findings that break a guarantee, in report order
      * @param application the application under test, whose user asks about results first
-     * @param dumps a last clause that says what dumped logs cover, if there are any
+     * @param limits the last clauses, which say how far the evidence reaches
      */
     public static Guarantees answer(
             Outcome outcome,
@@ -109,12 +112,12 @@ public final class GuaranteeText {
             RecordCounts records,
             List<Findings> breaches,
             Optional<ApplicationSummary> application,
-            Optional<String> dumps) {
+            List<String> limits) {
         List<String> clauses = new ArrayList<>();
         results.stream()
                 .filter(result -> result.status() == Status.VIOLATED)
                 .findFirst()
-                .filter(result -> result.guarantee() != Guarantee.DURABILITY || records.lost() == 0)
+                .filter(result -> result.guarantee() != Guarantee.DURABILITY || records.forbidden() == 0)
                 .ifPresent(result -> clauses.add(result.summary()));
         GuaranteeResult durability = resultOf(Guarantee.DURABILITY, results);
         List<Findings> losses = allowed(breaches, durability);
@@ -134,7 +137,7 @@ public final class GuaranteeText {
         } else if (clauses.isEmpty()) {
             clauses.add("no guarantee was violated");
         }
-        dumps.ifPresent(clauses::add);
+        clauses.addAll(limits);
         List<String> all =
                 permissions(Stream.concat(losses.stream(), duplicates.stream()).toList());
         return new Guarantees(String.join("; ", clauses), all, records, results);
@@ -154,7 +157,9 @@ public final class GuaranteeText {
                 read < records.lost() ? String.format(Locale.ROOT, "%,d of them", read) : read == 1 ? "it" : "all";
         return part(records.lost(), records)
                 + (records.lost() == 1 ? " was lost" : " were lost")
-                + permission
+                + (records.forbidden() > 0 && records.forbidden() < records.lost()
+                        ? String.format(Locale.ROOT, " (%,d in violation of the settings)", records.forbidden())
+                        : permission)
                 + (read == 0 ? "" : "; " + which + " had been read");
     }
 

@@ -29,6 +29,7 @@ public final class GuaranteesJson {
             if (result.guarantee() == Guarantee.DURABILITY) {
                 node.put("acknowledged", records.acknowledged())
                         .put("lost", records.lost())
+.put("forbidden", records.forbidden())
                         .put("lost-after-read", records.lostAfterRead())
                         .put("undecided", records.undecided());
             }
@@ -58,6 +59,7 @@ public final class GuaranteesJson {
                 new RecordCounts(
                         counts.path("acknowledged").asLong(0),
                         counts.path("lost").asLong(0),
+counts.path("forbidden").asLong(0),
                         counts.path("lost-after-read").asLong(0),
                         counts.path("undecided").asLong(0)),
                 results);

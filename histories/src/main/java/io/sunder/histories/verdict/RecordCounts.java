@@ -5,18 +5,25 @@ package io.sunder.histories.verdict;
  *
  * @param lost those that the final leader does not serve, although neither retention, compaction nor a requested
  *     deletion was entitled to remove them; whether or not the settings permit the loss
+ * @param forbidden those of the lost records whose loss is a violation
  * @param lostAfterRead those of the lost records that a consumer had received
  * @param undecided those of which the evidence does not show whether they were lost
  */
-public record RecordCounts(long acknowledged, long lost, long lostAfterRead, long undecided) {
+public record RecordCounts(long acknowledged, long lost, long forbidden, long lostAfterRead, long undecided) {
     /** The counts of no records. */
-    public static final RecordCounts NONE = new RecordCounts(0, 0, 0, 0);
+    public static final RecordCounts NONE = new RecordCounts(0, 0, 0, 0, 0);
+
+    /** Returns the counts under a claim of durability. */
+    public RecordCounts withAllLossesForbidden() {
+        return new RecordCounts(acknowledged, lost, lost, lostAfterRead, undecided);
+    }
 
     /** Returns the counts of both sets of records. */
     public RecordCounts plus(RecordCounts other) {
         return new RecordCounts(
                 acknowledged + other.acknowledged,
                 lost + other.lost,
+ forbidden + other.forbidden,
                 lostAfterRead + other.lostAfterRead,
                 undecided + other.undecided);
     }

@@ -73,12 +73,57 @@ class GuaranteesTest {
     void aLostRecordCountsWhetherOrNotItHadBeenRead() {
         Verdict verdict = check("header\n" + TRUNCATION);
 
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(4, 2, 1, 0));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(4, 2, 2, 1, 0));
         assertThat(verdict.guarantees().headline())
                 .isEqualTo("2 of 4 acknowledged records were lost; 1 of them had been read");
         assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary()).isEqualTo("2 records lost: a, offsets 1-2");
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.VIOLATED);
         assertThat(status(verdict, Guarantee.NO_DUPLICATES)).isEqualTo(Status.HELD);
+    }
+
+    @Test
+    void aViolatedRowCountsOnlyTheForbiddenLosses() {
+        String history = "header acks=1\n" + TRUNCATION.replace("5: end a=3\n", "").replace("isr=1", "isr=1,2");
+        Verdict verdict = check(history);
+
+        assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary())
+                .isEqualTo("1 record lost: a, offset 1; the loss of 1 other is not a violation");
+        assertThat(verdict.guarantees().headline()).startsWith("2 of 4 acknowledged records were lost (1 in violation");
+        assertThat(check(history, "durability").guarantees().of(Guarantee.DURABILITY).summary())
+                .isEqualTo("2 records lost: a, offsets 1-2");
+    }
+
+    @Test
+    void theFinalReadAloneDoesNotTestMonotonicReads() {
+        String history = "header\n" + INTACT + "3: read a 0=10\n3: read a 1=11";
+
+        assertThat(status(check(history), Guarantee.MONOTONIC_READS)).isEqualTo(Status.NOT_CHECKED);
+        assertThat(check(history, "monotonic-reads").outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(check(history.replace("0=10 1=11", "0=10\n2: read a 1=11"), "monotonic-reads").outcome())
+                .isEqualTo(Outcome.VALID);
+    }
+
+    @Test
+    void withoutAFinalReadTheFirstLineSaysUntilWhenRecordsWereVerified() {
+        String history = "2: assign-beginning a\n1: send a 10 @ 0\n2: read a 0=10\n";
+
+        assertThat(check(history).guarantees().headline()).contains("verified only until its last read");
+        assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);
+        assertThat(check(history, "durability").outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(check(history + "3: assign-beginning a\n3: read a 0=10", "durability").outcome())
+                .isEqualTo(Outcome.VALID);
+    }
+
+    @Test
+    void aClaimWithoutAComparisonNamesWhatIsMissing() {
+        String history = "header\n1: send a 9\n1: fail\n1: send a 10 @ 0\n3: end a=1\n3: assign-beginning a\n3: read a 0=10";
+
+        assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);
+        assertThat(check(history, "order", "atomicity", "availability").unknownMessages())
+                .satisfiesExactly(
+                        order -> assertThat(order).endsWith("no record was sent after another of its partition"),
+                        atomicity -> assertThat(atomicity).endsWith("no transaction was read back"),
+                        availability -> assertThat(availability).endsWith("set max-unavailable"));
     }
 
     @Test
@@ -92,7 +137,7 @@ class GuaranteesTest {
                 4: ok 0
                 """);
 
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 1, 1, 1));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 1, 0, 1, 1));
     }
 
     @Test
@@ -192,7 +237,7 @@ class GuaranteesTest {
 
         assertThat(verdict.count(AnomalyKind.VANISHED_READ)).isOne();
         assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0, 0));
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.HELD);
     }
 
@@ -200,7 +245,7 @@ class GuaranteesTest {
     void withoutACompleteFinalReadDurabilityIsUndecided() {
         Verdict verdict = check("header\n" + INTACT + "3: read a 0=10");
 
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 2));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0, 2));
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.UNDECIDED);
     }
 
@@ -235,8 +280,8 @@ class GuaranteesTest {
                 3: read a 1=11
                 """;
 
-        assertThat(check(history.formatted("send")).guarantees().records()).isEqualTo(new RecordCounts(3, 2, 1, 0));
-        assertThat(check(history.formatted("whole")).guarantees().records()).isEqualTo(new RecordCounts(3, 0, 0, 2));
+        assertThat(check(history.formatted("send")).guarantees().records()).isEqualTo(new RecordCounts(3, 2, 2, 1, 0));
+        assertThat(check(history.formatted("whole")).guarantees().records()).isEqualTo(new RecordCounts(3, 0, 0, 0, 2));
     }
 
     @Test
@@ -253,7 +298,7 @@ class GuaranteesTest {
                 + "3: assign-beginning a b\n3: read a 0=10, b 2=12");
 
         assertThat(verdict.violations()).extracting(Findings::kind).containsExactly(AnomalyKind.TORN_TXN);
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 1, 0, 0));
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.VIOLATED);
     }
 
@@ -281,7 +326,7 @@ class GuaranteesTest {
         Verdict verdict = check("header\n1: send a 10 @ 0\n3: assign-beginning a\n3: read a 0=10\n3: end a=1");
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(1, 0, 0, 0));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(1, 0, 0, 0, 0));
     }
 
     @Test
@@ -299,7 +344,7 @@ class GuaranteesTest {
                 """, "durability");
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 1));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(2, 0, 0, 0, 1));
     }
 
     @Test
@@ -315,7 +360,7 @@ class GuaranteesTest {
                 3: read a 1=12
                 """);
 
-        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0));
+        assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(3, 1, 0, 0, 0));
     }
 
     @Test

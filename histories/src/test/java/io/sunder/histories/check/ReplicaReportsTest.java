@@ -84,10 +84,10 @@ class ReplicaReportsTest extends HistoryCases {
         String history = history(UNCLEAN, "1", "", "observer: a 2 leo=LEO hw=1 epoch=1")
                 .replace("1: send a 11 @ 1", "1: whole a 11 @ 1");
         assertEquals(
-                new RecordCounts(3, 2, 0, 0),
+                new RecordCounts(3, 2, 0, 0, 0),
                 verdict(history.replace("LEO", "1")).guarantees().records());
         assertEquals(
-                new RecordCounts(3, 0, 0, 2),
+                new RecordCounts(3, 0, 0, 0, 2),
                 verdict(history.replace("LEO", "3")).guarantees().records());
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Security;
@@ -50,6 +51,11 @@ public final class Validation {
         }
         require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));
         ClientChoice.requireWorkloadSupported(scenario);
+        if (scenario.claim().has(Guarantee.AVAILABILITY) && scenario.limits().maxUnavailable().isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "availability is claimed, but outages have no limit; add one, such as 'max-unavailable: 15s'");
+        }
         for (FaultSpec fault : scenario.faults()) {
             if (fault.atStart() && fault.duration().compareTo(settings.readyTimeout()) >= 0) {
                 throw new ScenarioException(

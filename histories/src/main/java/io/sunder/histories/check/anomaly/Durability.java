@@ -1,5 +1,12 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
+import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
+import io.sunder.histories.check.timeline.EventIndex;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -57,26 +64,54 @@ public final class Durability {
 
     /** Call this after the checkers that find missing records. */
     public static void check(PartitionCheck partition, Report report) {
-        report.add(new Durability(partition, report).count());
+        new Durability(partition, report).count(report);
     }
 
-    private RecordCounts count() {
+    /**
+     * Returns the last event that read an acknowledged record which no final read has verified. Such a record may have
+     * been lost since. A history that requires a final read has none, because the record is then undecided.
+     */
+    public static Optional<Long> lastUnverifiedRead(PartitionCheck partition) {
+        HistoryIndex history = partition.history();
+        boolean readAfterHeal = history.faults().lastEnd().isPresent() && partition.finalRead().isPresent();
+        if (history.requiresFinalRead() || readAfterHeal) {
+            return Optional.empty();
+        }
+        long finalReadEvent = Stream.concat(
+                        partition.index().readerSpans().stream().map(ReaderSpan::seekEvent),
+                        partition.index().completeRead().stream().map(CompleteRead::startEvent))
+                .filter(partition::followsAllChanges)
+                .min(Comparator.naturalOrder())
+                .orElse(EventIndex.NEVER);
+        Records records = partition.records();
+        return IntStream.range(0, records.size())
+                .filter(row -> records.acked(row) && records.wasRead(row) && !partition.reportedRecords().missing(row))
+                .mapToObj(records::lastRead)
+                .filter(event -> event < finalReadEvent)
+                .max(Comparator.naturalOrder());
+    }
+
+    private void count(Report report) {
+        long served = 0;
         long acknowledged = 0;
         RecordCounts missing = RecordCounts.NONE;
         for (int row = 0; row < records.size(); row++) {
             if (records.acked(row) && !records.isCopy(row)) {
                 acknowledged++;
                 Fate fate = records.duplicated(row) ? fateOfCopies(row) : fate(row);
-                if (fate == Fate.UNDECIDED) {
-                    missing = missing.plus(new RecordCounts(0, 0, 0, 1));
+                if (fate == Fate.SERVED) {
+                    served++;
+                } else if (fate == Fate.UNDECIDED) {
+                    missing = missing.plus(new RecordCounts(0, 0, 0, 0, 1));
                 } else if (fate == Fate.LOST) {
                     boolean read = records.occurrences(row).intStream().anyMatch(records::wasRead);
-                    missing = missing.plus(new RecordCounts(0, 1, read ? 1 : 0, 0));
-                    report(row);
+                    boolean forbidden = report(row).isForbidden();
+                    missing = missing.plus(new RecordCounts(0, 1, forbidden ? 1 : 0, read ? 1 : 0, 0));
                 }
             }
         }
-        return missing.plus(new RecordCounts(acknowledged, 0, 0, 0));
+        report.add(missing.plus(new RecordCounts(acknowledged, 0, 0, 0, 0)));
+        report.compared(Guarantee.DURABILITY, served, "record");
     }
 
     /** A copy that was rightly deleted was not lost, whatever became of the others. */
@@ -189,8 +224,11 @@ public final class Durability {
                 : Fate.UNDECIDED;
     }
 
-    /** Reports a lost record that has no finding as a loss yet, and passes it on if its transaction may be torn. */
-    private void report(int row) {
+    /**
+     * Reports a lost record that has no finding as a loss yet, and passes it on if its transaction may be torn. Returns
+     * the ruling on the loss.
+     */
+    private Ruling report(int row) {
         long detectedEvent = partition
                 .finalRead()
                 .map(PartitionFinalRead::responseEvent)
@@ -210,5 +248,6 @@ public final class Durability {
         if (records.inTransaction(row)) {
             partition.scope().lost().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
+        return ruling;
     }
 }

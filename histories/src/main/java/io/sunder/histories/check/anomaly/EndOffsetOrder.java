@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.EndOffsets;
@@ -35,6 +36,10 @@ public final class EndOffsetOrder {
     public static void check(PartitionCheck partition, Report report) {
         EndOffsetOrder check = new EndOffsetOrder(partition, report);
         partition.index().endOffsets().regressions().forEach(check::regression);
+        long repeated = partition.index().endOffsets().precedingEvents()
+                .filter(event -> !partition.followsAllChanges(event))
+                .count();
+        report.compared(Guarantee.MONOTONIC_READS, repeated, "end offset");
         for (EndOffsets.Response response : partition.index().endOffsets().belowKnownOffsets()) {
             partition.rules().endOffsets().shortfall(response).ifPresent(shortfall -> check.stale(response, shortfall));
         }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
@@ -50,6 +51,12 @@ public final class GroupOrder {
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
             new CoordinatorState(found, progress).check();
+            report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
+            // Without sends, nothing shows that a skipped offset had a record.
+            if (partition.history().recordsSends()) {
+                report.compared(Guarantee.PROCESSING, progress.continuedPolls(), "read");
+            }
+            report.compared(Guarantee.PROCESSING, progress.comparedCommits(), "committed offset");
         }
     }
 

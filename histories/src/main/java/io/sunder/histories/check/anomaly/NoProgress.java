@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
@@ -38,15 +40,31 @@ public final class NoProgress {
                                 stall.lastEvent()));
             }
         }
-        partition
-                .history()
-                .header()
-                .map(header -> header.expectations().progress().unavailableMs())
-                .orElseGet(OptionalLong::empty)
-                .ifPresent(limitMs -> {
-                    unavailable(found, limitMs);
-                    delayedReads(found, limitMs);
-                });
+        OptionalLong limitMs = partition.history().expectations().progress().unavailableMs();
+        if (limitMs.isPresent()) {
+            unavailable(found, limitMs.getAsLong());
+            delayedReads(found, limitMs.getAsLong());
+        } else if (partition.history().claim().has(Guarantee.AVAILABILITY)) {
+            report.untested(Guarantee.AVAILABILITY, "outages", "there is no limit; set max-unavailable");
+        }
+        countComparison(partition, limitMs, report);
+    }
+
+    /** Without a limit, an outage of any length is legal, and only a send after the last heal shows anything. */
+    private static void countComparison(PartitionCheck partition, OptionalLong limitMs, Report report) {
+        HistoryIndex history = partition.history();
+        long acknowledgedEvent = partition.index().lastAcknowledgementEvent();
+        if (acknowledgedEvent == Records.NONE || !history.times().advances()) {
+            return;
+        }
+        OptionalLong healEvent = history.faults().lastEnd();
+        if (limitMs.isPresent()) {
+            String limit = Extent.seconds(TimeUnit.MILLISECONDS.toNanos(limitMs.getAsLong()));
+            report.compared(Guarantee.AVAILABILITY, 1, "partition", "%s within the limit of " + limit);
+        } else if (history.requiresProgress() && acknowledgedEvent > healEvent.orElse(Records.NONE)) {
+            String what = healEvent.isPresent() ? "recovery" : "progress";
+            report.compared(Guarantee.AVAILABILITY, 1, "partition", "only the " + what + " of %s was checked");
+        }
     }
 
     /** A group cannot start from offsets that a hanging transaction has committed. */

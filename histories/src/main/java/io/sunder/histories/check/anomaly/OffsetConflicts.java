@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
@@ -50,6 +51,29 @@ public final class OffsetConflicts {
         Map<Integer, List<Records.SecondOffset>> byValue = check.records.secondOffsets().stream()
                 .collect(Collectors.groupingBy(Records.SecondOffset::row, LinkedHashMap::new, Collectors.toList()));
         byValue.values().forEach(check::duplicate);
+        check.countComparisons(report);
+    }
+
+    /** A read is compared with its send, or with another read. Without offsets, a group's duplicate is a redelivery. */
+    private void countComparisons(Report report) {
+        long withSend = 0;
+        long withRead = 0;
+        for (int row = 0; row < records.size(); row++) {
+            if (records.wasRead(row) && records.sent(row)) {
+                withSend++;
+            } else if (records.lastRead(row) != records.firstRead(row)) {
+                withRead++;
+            }
+        }
+        boolean hasOffsets = !records.hasReadsWithoutOffset();
+        if (hasOffsets) {
+            report.compared(Guarantee.CONSISTENT_READS, withSend + withRead, "record");
+        }
+        if (hasOffsets || partition.history().groups().all().isEmpty()) {
+            report.compared(Guarantee.NO_DUPLICATES, withSend, "record");
+        } else {
+            report.untested(Guarantee.NO_DUPLICATES, "the reads of groups", "the history has reads without offsets");
+        }
     }
 
     /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */

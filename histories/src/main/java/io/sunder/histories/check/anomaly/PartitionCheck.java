@@ -48,6 +48,7 @@ public final class PartitionCheck {
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
     private final PartitionRules rules;
+    private final long lastChangeEvent;
     private @Nullable EarliestSeen earliestSeen;
 
     private ReportedRecords newlyReported = new ReportedRecords();
@@ -125,6 +126,8 @@ public final class PartitionCheck {
         this.reportedRecords = scope.reportedRecords().get(number);
         this.evidence = PartitionEvidence.of(scope.history(), number);
         this.rules = PartitionRules.of(evidence);
+        this.lastChangeEvent = Math.max(
+                evidence.index().lastAcknowledgementEvent(), scope.history().faults().lastEnd().orElse(Records.NONE));
     }
 
     public HistoryIndex history() {
@@ -187,6 +190,11 @@ public final class PartitionCheck {
     /** Returns the final read, if it was complete. */
     Optional<PartitionFinalRead> finalRead() {
         return evidence.finalRead();
+    }
+
+    /** Returns whether an event follows the last heal and the last acknowledgement; false if neither is recorded. */
+    boolean followsAllChanges(long event) {
+        return lastChangeEvent != Records.NONE && event > lastChangeEvent;
     }
 
     public ReportedRecords reportedRecords() {

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
@@ -48,6 +49,12 @@ public final class PollOrder {
             }
         }
         partition.index().truncatedReads().forEach(check::truncation);
+        // A log that no longer changes cannot make its reader go back, so the final read does not count.
+        long continued = partition.index().readerSpans().stream()
+                .filter(span -> !partition.followsAllChanges(span.seekEvent()))
+                .mapToLong(span -> span.continuedPolls().getAsLong())
+                .sum();
+        report.compared(Guarantee.MONOTONIC_READS, continued, "read");
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.GroupProgress;
@@ -52,6 +53,11 @@ public final class Processing {
                     PartitionFindings found = partitions.apply(partition);
                     processing.checkTwiceProcessed(found, progress);
                     processing.lost(found, progress);
+                    long continued = processing.sorted(found.partition(), progress, Outcome.COMMITTED).stream()
+                            .skip(1)
+                            .filter(Consumption::declared)
+                            .count();
+                    report.compared(Guarantee.PROCESSING, continued, "committed offset");
                 }
             }
         }

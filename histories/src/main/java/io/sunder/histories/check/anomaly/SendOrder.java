@@ -2,6 +2,8 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
+import io.sunder.histories.history.Guarantee;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
@@ -58,6 +60,29 @@ public final class SendOrder {
         if (partition.index().sendAttributes().hasProducers()) {
             check.withinProducers();
         }
+        report.compared(Guarantee.ORDER, check.countSuccessors(), "record");
+    }
+
+    /** Counts the records that must follow another: one seen before their send, or one of their operation or producer. */
+    private long countSuccessors() {
+        LongOpenHashSet producers = new LongOpenHashSet();
+        long firstSeenEvent = EventIndex.NEVER;
+        long previousSendEvent = Records.NONE;
+        long count = 0;
+        for (int row = 0; row < records.size(); row++) {
+            if (partition.ordered(row)) {
+                long sendEvent = records.invoked(row);
+                long producer = partition.index().sendAttributes().producer(row);
+                if (firstSeenEvent < sendEvent
+                        || previousSendEvent == sendEvent
+                        || (producer != Event.UNKNOWN_PRODUCER && !producers.add(producer))) {
+                    count++;
+                }
+                firstSeenEvent = Math.min(firstSeenEvent, partition.seenEvent(row));
+                previousSendEvent = sendEvent;
+            }
+        }
+        return count;
     }
 
     private static Long2IntOpenHashMap rows() {

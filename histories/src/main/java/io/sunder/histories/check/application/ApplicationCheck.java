@@ -1,5 +1,6 @@
 package io.sunder.histories.check.application;
 
+import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.check.application.ResultFindings.Explanation;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
  * records of all input partitions, so it runs after all passes.
  */
 public final class ApplicationCheck {
+    private static final String ONLY_LATEST = "'compare: latest' ignores earlier results";
+
     private final HistoryIndex history;
     private final ApplicationContract contract;
     private final ApplicationTimeline timeline;
@@ -112,6 +115,7 @@ public final class ApplicationCheck {
                 findings.add(stall, new Explanation(stall.description(), Optional.empty(), List.of())));
         findings.findings().forEach(report::add);
         requireCaughtUp(pending);
+        reportAvailability(report);
         // A slice omits evidence, and a cluster that never became ready has a more specific reason.
         if (history.expectations().complete()
                 && history.faults().notes().neverReady().isEmpty()) {
@@ -131,7 +135,7 @@ public final class ApplicationCheck {
         ResultComparison comparison =
                 new ResultComparison(history, output, inputs, expected.get(), actual.get(), deadLetters);
         List<ResultAnomaly> anomalies = new ArrayList<>(comparison.anomalies());
-        anomalies.addAll(reordered(output, comparison, actual.get()));
+        anomalies.addAll(reordered(output, comparison, actual.get(), report));
         if (!anomalies.isEmpty()) {
             InputPlaces places = new InputPlaces(
                     inputs,
@@ -153,12 +157,14 @@ public final class ApplicationCheck {
         } else if (!deadLetters.isEmpty() && actual.get().isEmpty()) {
             notTested("the application wrote only dead letters, and no result to " + output.name());
         }
-        String count = GuaranteeText.counted(actual.get().size(), "result");
-        report.tested(
-                Guarantee.PROCESSING,
-                contract.outputs().size() == 1 && deadLetters.isEmpty()
-                        ? count
-                        : counts(position).describe());
+        long results = actual.get().size();
+        boolean plain = contract.outputs().size() == 1 && deadLetters.isEmpty();
+        report.compared(Guarantee.PROCESSING, results, "result", plain ? "%s" : counts(position).describe());
+        if (output.compare() == Compare.ALL) {
+            report.compared(Guarantee.NO_DUPLICATES, results, "result");
+        } else {
+            report.untested(Guarantee.NO_DUPLICATES, output.name(), ONLY_LATEST);
+        }
         return comparison.pending();
     }
 
@@ -230,12 +236,18 @@ public final class ApplicationCheck {
     }
 
     private List<ResultAnomaly> reordered(
-            Output output, ResultComparison comparison, List<Recorded<ApplicationResult>> actual) {
-        if (output.order() != Order.PER_KEY) {
+            Output output, ResultComparison comparison, List<Recorded<ApplicationResult>> actual, Report report) {
+        if (output.compare() == Compare.LATEST) {
+            report.untested(Guarantee.ORDER, output.name(), ONLY_LATEST);
+            return List.of();
+        }
+        if (output.order() != Order.PER_KEY && !history.claim().has(Guarantee.ORDER)) {
+            report.untested(Guarantee.ORDER, output.name(), "the results may have any order; set 'order: per-key'");
             return List.of();
         }
         ResultOrder order = new ResultOrder(actual, comparison);
-        if (!order.isDefined()) {
+        report.compared(Guarantee.ORDER, order.comparisons(), "result");
+        if (order.comparisons() == 0) {
             notTested(
                     "the order per key was not checked: no two results in one partition have the ids of inputs with the same key");
         }
@@ -254,6 +266,15 @@ public final class ApplicationCheck {
                 Kind.APPLICATION_NOT_CAUGHT_UP,
                 "the application did not catch up: " + why
                         + (pending == 0 ? "" : "; " + pending + " missing result(s) may still be outstanding"))));
+    }
+
+    private void reportAvailability(Report report) {
+        if (timeline.catchUp().filter(end -> end.value().problem().isEmpty()).isPresent()) {
+            report.compared(Guarantee.AVAILABILITY, inputs.committed().size(), "input", "only the recovery of the application was checked");
+        }
+        if (history.claim().has(Guarantee.AVAILABILITY) || history.expectations().progress().unavailableMs().isPresent()) {
+            report.untested(Guarantee.AVAILABILITY, "outages of the application", "max-unavailable applies only to its input");
+        }
     }
 
     private void requireFaultsMetWork(boolean completeTrace) {

@@ -60,9 +60,9 @@ final class ResultOrder {
         }
     }
 
-    /** Returns whether the results of any two inputs have a defined order. */
-    boolean isDefined() {
-        return sequences.values().stream().anyMatch(byOffset -> byOffset.size() > 1);
+    /** Returns the number of inputs whose result must follow that of another. */
+    long comparisons() {
+        return sequences.values().stream().mapToLong(byOffset -> byOffset.size() - 1).sum();
     }
 
     List<ResultAnomaly> anomalies() {

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.external;
 
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -115,17 +116,19 @@ public final class ExternalWrites {
                 missedFaults(),
                 history.header().flatMap(HistoryHeader::application).isPresent());
         findings.forEach(report::add);
-        report(coverage, report);
+        long forbidden = losses.stream()
+                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .mapToLong(Findings::count)
+                .sum();
+        report(coverage, forbidden, report);
     }
 
-    private void report(ClientCoverage coverage, Report report) {
+    private void report(ClientCoverage coverage, long forbidden, Report report) {
         long undecided = sum(Reason.UNREAD) + sum(Reason.NO_MARKER);
         long compared = checked.values().stream().mapToLong(Long::longValue).sum();
-        report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), 0, undecided));
+        report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
         for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
-            if (compared > 0) {
-                report.tested(guarantee, GuaranteeText.counted(compared, "record") + " of your clients");
-            }
+            report.compared(guarantee, compared, "record", "%s of your clients");
             coverage.unchecked().stream()
                     .filter(part -> isGap(part.reason()))
                     .forEach(part -> report.untested(guarantee, part.subject(), part.why()));

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.finding;
 
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -25,15 +26,32 @@ import java.util.stream.Stream;
 public record CheckResult(
         List<Findings> findings,
         List<UnknownReason> unknown,
-        List<Tested> tested,
+        List<Comparisons> comparisons,
         List<Untested> untested,
         RecordCounts records,
         List<PartitionSummary> partitions,
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
         List<RiskySetting> riskySettings) {
-    /** Evidence on which a guarantee was checked, such as {@code 3,715 polls}. No guarantee holds without some. */
-    public record Tested(Guarantee guarantee, String evidence) {}
+    /**
+     * Comparisons that a checker has made and that could have broken a guarantee. No guarantee holds without some.
+     *
+     * @param count positive
+     */
+    public record Comparisons(Guarantee guarantee, long count, Unit unit) {}
+
+    /**
+     * What was compared. Counts of the same unit are added up.
+     *
+     * @param noun a noun with a regular plural, such as {@code record}
+     * @param phrase a text in which {@code %s} stands for the count and the noun, such as {@code %s of your clients}
+     */
+    public record Unit(String noun, String phrase) {
+        /** Returns a text such as {@code 3,715 records of your clients}. */
+        public String describe(long count) {
+            return phrase.replace("%s", GuaranteeText.counted(count, noun));
+        }
+    }
 
     /** A part of a guarantee that was not checked. */
     public record Untested(Guarantee guarantee, Gap gap) {}
@@ -46,7 +64,7 @@ public record CheckResult(
      * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
-     * @param lacksOffsets whether a record was read without an offset
+     * @param lastReadNanos the time of the last read of a record that no final read has verified, if there is one
      * @param dumps present if the history has dumps of the partition's replicas
      */
     public record PartitionSummary(
@@ -56,7 +74,7 @@ public record CheckResult(
             List<StalledService> stalls,
             Optional<Availability> availability,
             Optional<Long> cleanedRecords,
-            boolean lacksOffsets,
+            Optional<Long> lastReadNanos,
             Optional<DumpCoverage> dumps) {}
 
     /** Merges the results of different checkers, partitions or passes. Examples keep the order of the parts. */
@@ -64,8 +82,8 @@ public record CheckResult(
         return new CheckResult(
                 Findings.merge(all(parts, CheckResult::findings).toList()),
                 all(parts, CheckResult::unknown).toList(),
-                all(parts, CheckResult::tested).toList(),
-                all(parts, CheckResult::untested).toList(),
+                all(parts, CheckResult::comparisons).toList(),
+                all(parts, CheckResult::untested).distinct().toList(),
                 parts.stream().map(CheckResult::records).reduce(RecordCounts.NONE, RecordCounts::plus),
                 all(parts, CheckResult::partitions).toList(),
                 parts.stream().flatMap(part -> part.clients.stream()).findFirst(),
@@ -77,11 +95,17 @@ public record CheckResult(
         return parts.stream().flatMap(part -> component.apply(part).stream());
     }
 
+    /** Returns this result without its comparisons, so that it can break a guarantee but not make one hold. */
+    public CheckResult withoutComparisons() {
+        return new CheckResult(
+                findings, unknown, List.of(), untested, records, partitions, clients, application, riskySettings);
+    }
+
     /** Returns this result with at most {@code maxExamples} examples in each entry of its findings. */
     public CheckResult limited(int maxExamples) {
         List<Findings> fewer =
                 findings.stream().map(found -> found.limited(maxExamples)).toList();
         return new CheckResult(
-                fewer, unknown, tested, untested, records, partitions, clients, application, riskySettings);
+                fewer, unknown, comparisons, untested, records, partitions, clients, application, riskySettings);
     }
 }

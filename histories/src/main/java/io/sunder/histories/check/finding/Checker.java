@@ -2,7 +2,8 @@ package io.sunder.histories.check.finding;
 
 /**
  * A check of a history, as in Jepsen. It reports the anomalies that it finds, each of which breaks the guarantee of its
- * kind, and what it has tested or could not check. If it throws an exception, the guarantees that it is registered for
+ * kind, the comparisons that it has made and that could have failed, and what it could not check.
+ * If it throws an exception, the guarantees that it is registered for
  * are undecided, and the other checkers still run.
  *
  * @param <S> what it examines: one partition, all partitions with transactions, or the run without its records

@@ -1,7 +1,8 @@
 package io.sunder.histories.check.finding;
 
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
-import io.sunder.histories.check.finding.CheckResult.Tested;
+import io.sunder.histories.check.finding.CheckResult.Comparisons;
+import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
@@ -58,7 +59,7 @@ public final class Report {
     private final List<Findings> grouped = new ArrayList<>();
     private final List<Finding> matches = new ArrayList<>();
     private final List<UnknownReason> unknown = new ArrayList<>();
-    private final List<Tested> tested = new ArrayList<>();
+    private final List<Comparisons> comparisons = new ArrayList<>();
     private final List<Untested> untested = new ArrayList<>();
     private final List<PartitionSummary> partitions = new ArrayList<>();
     private final List<RiskySetting> riskySettings = new ArrayList<>();
@@ -117,7 +118,7 @@ public final class Report {
 
     /** Whatever breaks a claimed guarantee is a violation, even if the settings permit it or may do so. */
     private Key claimed(AnomalyKind kind, AnomalyClass anomalyClass, Role role) {
-        return role != Role.NORMAL && history.claim().guarantees().contains(kind.guarantee())
+        return role != Role.NORMAL && history.claim().has(kind.guarantee())
                 ? new Key(kind == AnomalyKind.LEGAL_LOSS ? AnomalyKind.LOST_WRITE : kind, AnomalyClass.VIOLATION, role)
                 : new Key(kind, anomalyClass, role);
     }
@@ -135,7 +136,7 @@ public final class Report {
 
     /** Adds what became of some acknowledged records. */
     public void add(RecordCounts counts) {
-        records = records.plus(counts);
+        records = records.plus(history.claim().has(Guarantee.DURABILITY) ? counts.withAllLossesForbidden() : counts);
     }
 
     public void add(PartitionSummary partition) {
@@ -154,9 +155,16 @@ public final class Report {
         riskySettings.add(setting);
     }
 
-    /** Records that a guarantee was checked on some evidence, such as {@code 3,715 polls}. */
-    public void tested(Guarantee guarantee, String evidence) {
-        tested.add(new Tested(guarantee, evidence));
+    /** Records a number of comparisons, possibly none, that could have broken a guarantee; see {@link Unit}. */
+    public void compared(Guarantee guarantee, long count, String noun, String phrase) {
+        if (count > 0) {
+            comparisons.add(new Comparisons(guarantee, count, new Unit(noun, phrase)));
+        }
+    }
+
+    /** Records comparisons that a count and a noun describe, as in {@code 3,715 records}. */
+    public void compared(Guarantee guarantee, long count, String noun) {
+        compared(guarantee, count, noun, "%s");
     }
 
     /** Records that a part of a guarantee was not checked; see {@link Gap}. */
@@ -194,7 +202,7 @@ public final class Report {
         return new CheckResult(
                 Findings.merge(findings),
                 unknown,
-                tested,
+                comparisons,
                 untested,
                 records,
                 partitions,

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.index;
 
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.util.stream.LongStream;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ public final class EndOffsets {
     private final Long2ObjectOpenHashMap<Response> lastByProcess = new Long2ObjectOpenHashMap<>(0);
     private final List<Regression> regressions = new ArrayList<>();
     private final List<Response> belowKnownOffsets = new ArrayList<>();
+    private final LongArrayList precedingEvents = new LongArrayList(0);
     private int size;
     private boolean offsetsUnknown;
 
@@ -36,6 +39,9 @@ public final class EndOffsets {
         endOffsets.add(response.endOffset);
         size++;
         Response previous = lastByProcess.put(response.process, response);
+        if (previous != null && previous.endOffset > 0) {
+            precedingEvents.add(previous.event);
+        }
         if (previous != null && response.endOffset < previous.endOffset) {
             regressions.add(new Regression(previous, response));
         }
@@ -58,6 +64,11 @@ public final class EndOffsets {
             }
         }
         return rising;
+    }
+
+    /** Returns the events of the responses below which a later one to the same process could have fallen. */
+    public LongStream precedingEvents() {
+        return precedingEvents.longStream();
     }
 
     public List<Regression> regressions() {

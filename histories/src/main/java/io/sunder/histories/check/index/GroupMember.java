@@ -133,6 +133,9 @@ final class GroupMember {
         if (!shared && !retries && (lowest != position.next || lowest <= position.last)) {
             moved(progress, position, lowest, event, false);
         }
+        if (!shared && position.next > 0 && (this.group.rebalancesRecorded || !mayHaveRebalanced(position, event))) {
+            progress.countContinuedPoll();
+        }
         if (position.event != event.index()) {
             position.aborted = event.type() == EventType.OK ? Records.NONE : lowest;
         }
@@ -152,17 +155,23 @@ final class GroupMember {
         position.offsetFetchAfter = Math.max(position.offsetFetchAfter, invoked);
     }
 
+    private boolean mayHaveRebalanced(MemberPosition position, Event event) {
+        return group.members > 1
+                || group.changedAt > position.event
+                || event.time() - position.time > MAX_POLL_INTERVAL_NANOS
+                || faults.clientsDisruptedSince(confirmedEvent);
+    }
+
     /** Stores a position change if it may be an anomaly. */
     private void moved(GroupProgress progress, MemberPosition position, long to, Event event, boolean fromRebalance) {
         boolean hasPosition = position.next != Records.NONE;
-        boolean movable = hasPosition
-                && (group.members > 1
-                        || group.changedAt > position.event
-                        || event.time() - position.time > MAX_POLL_INTERVAL_NANOS
-                        || faults.clientsDisruptedSince(confirmedEvent));
+        boolean movable = hasPosition && mayHaveRebalanced(position, event);
         Optional<Commits.Floor> committed = toBeginning && !hasPosition
                 ? Optional.empty()
                 : progress.commits().floorSince(position.offsetFetchAfter);
+        if (!hasPosition && committed.isPresent()) {
+            progress.countComparedCommit();
+        }
         boolean bounded = committed.isPresent() || (group.resetsToEarliest && !hasPosition);
         long highest = bounded ? Math.max(0, progress.commits().highest()) : Records.NONE;
         boolean again = !fromRebalance && to <= position.last;

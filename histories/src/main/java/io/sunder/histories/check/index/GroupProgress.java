@@ -23,6 +23,8 @@ public final class GroupProgress {
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
 
     private final List<RedeliveryAfterAck> redeliveriesAfterAck = new ArrayList<>(0);
+    private long continuedPolls;
+    private long comparedCommits;
     private long maxNonTransactionalCommit = Records.NONE;
     private long minNonTransactionalCommit = Long.MAX_VALUE;
 
@@ -102,6 +104,24 @@ public final class GroupProgress {
 
     public Commits commits() {
         return commits;
+    }
+
+    void countContinuedPoll() {
+        continuedPolls++;
+    }
+
+    /** Returns the number of polls that had to continue at their member's position, since no rebalance can have moved it. */
+    public long continuedPolls() {
+        return continuedPolls;
+    }
+
+    void countComparedCommit() {
+        comparedCommits++;
+    }
+
+    /** Returns how often a member's start, or an offset from the coordinator, was compared with what the group had done. */
+    public long comparedCommits() {
+        return comparedCommits;
     }
 
     public List<Move> moves() {

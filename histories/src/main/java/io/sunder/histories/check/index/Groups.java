@@ -235,7 +235,11 @@ public final class Groups {
             GroupProgress progress = progress(group, event.partition(i));
             long offset = event.endOffset(i);
             Commits commits = progress.commits();
-            commits.floorSince(operation.invokeIndex())
+            Optional<Commits.Floor> committed = commits.floorSince(operation.invokeIndex());
+            if (committed.isPresent() || (assignment == Assignment.SHARE && offset > 0)) {
+                progress.countComparedCommit();
+            }
+            committed
                     .filter(floor -> offset < floor.offset())
                     .ifPresent(floor -> progress.lowFetches()
                             .add(new LowFetch(offset, operation.invokeIndex(), event.index(), floor)));

@@ -33,6 +33,7 @@ public final class PartitionIndex {
     private final SendAttributes sendAttributes = new SendAttributes();
     private Optional<CompleteRead> completeRead = Optional.empty();
     private long knownEndOffset;
+    private long lastAcknowledgementEvent = Records.NONE;
     private boolean hasTransactions;
     private boolean sendsOutOfOrder;
     private boolean sendsSeveralAtOnce;
@@ -74,6 +75,7 @@ public final class PartitionIndex {
      * @param seekEvent index of its seek to the beginning, or {@link Records#NONE} if it started elsewhere
      * @param fetchedAfterEvent index of an event that preceded all its fetches, or {@link Records#NONE}
      * @param firstPollEvent index of the poll that returned {@code firstOffset}
+     * @param continuedPolls the number of polls that had to continue after the previous one; 0 for a group member
      */
     public record ReaderSpan(
             long process,
@@ -82,7 +84,8 @@ public final class PartitionIndex {
             long firstPollEvent,
             long firstOffset,
             LongSupplier lastPollEvent,
-            LongSupplier highestOffset) {}
+            LongSupplier highestOffset,
+ LongSupplier continuedPolls) {}
 
     public PartitionIndex(String name) {
         this.name = name;
@@ -220,11 +223,17 @@ public final class PartitionIndex {
     void acknowledged(int row, long offset, long knownEndBefore, Event event) {
         records.completed(row, EventType.OK, offset, event.index());
         windows.acknowledged(event.time());
+        lastAcknowledgementEvent = event.index();
         sawEndOffset(offset + 1);
         if (offset == Event.UNKNOWN_OFFSET) {
             endOffsets.acknowledgedWithoutOffset();
         }
         sendsOutOfOrder |= offset == Event.UNKNOWN_OFFSET || offset < knownEndBefore;
+    }
+
+    /** Returns the index of the last event that acknowledged a send, or {@link Records#NONE}. */
+    public long lastAcknowledgementEvent() {
+        return lastAcknowledgementEvent;
     }
 
     /** Remembers the {@link #knownEndOffset} at the invocation of a send that was not acknowledged, in case it is read. */

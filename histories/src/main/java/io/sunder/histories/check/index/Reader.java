@@ -49,6 +49,7 @@ final class Reader {
         private long highestSinceRewind = NO_OFFSET;
 
         private int highestRow = Records.NONE;
+        private long continuedPolls;
 
         private long event = Records.NONE;
         private int row = Records.NONE;
@@ -280,7 +281,10 @@ final class Reader {
                             event.index(),
                             offset,
                             () -> at.event,
-                            () -> at.highestOffset));
+                            () -> at.highestOffset,
+ () -> at.continuedPolls));
+        } else if (!withinPoll && !inGroup && at.rewindOffset != Position.NO_OFFSET) {
+            at.continuedPolls++;
         }
         if (!fresh && offset <= at.last) {
             at.highestSinceRewind = withinPoll ? at.highestSinceRewind : offset;

@@ -75,8 +75,8 @@ public final class InvariantCheck {
                 .or(() -> lastingDamage(monitor));
         if (missing.isPresent()) {
             report.untested(Guarantee.REPLICATION, INVARIANTS, missing.get());
-        } else if (monitor.followerFetches() > 0) {
-            report.tested(Guarantee.REPLICATION, GuaranteeText.counted(summary.messages(), "message"));
+        } else {
+            report.compared(Guarantee.REPLICATION, monitor.followerFetches(), "fetch offset", "%s of followers");
         }
     }
 

@@ -2,6 +2,10 @@ package io.sunder.histories.check.transaction;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
+import io.sunder.histories.history.Guarantee;
+import java.util.BitSet;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.history.read.Event;
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;
@@ -59,6 +63,33 @@ public final class TornTransactions {
                     !unread.containsKey(transaction),
                     () -> torn.evidence(transaction, one, found));
         });
+        report.compared(Guarantee.ATOMICITY, torn.countObserved(), "transaction");
+    }
+
+    /**
+     * Counts the transactions of which a reader could have seen too much or too little: it read past an aborted record,
+     * read two records, or read one whose commit is dated.
+     */
+    private long countObserved() {
+        BitSet read = new BitSet();
+        BitSet observed = new BitSet();
+        for (int partition = 0; partition < history.partitionCount(); partition++) {
+            Records records = history.partition(partition).records();
+            long latestSendEvent = records.latestSentRead(Long.MAX_VALUE);
+            boolean readToEnd = history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent();
+            IntStream.range(0, records.size()).filter(records::inTransaction).forEach(row -> {
+                int transaction = records.operation(row);
+                if (records.wasRead(row)) {
+                    if (read.get(transaction) || transactions.commitInvoked(transaction) != Event.UNKNOWN_COMMIT) {
+                        observed.set(transaction);
+                    }
+                    read.set(transaction);
+                } else if (records.failed(row) && (readToEnd || records.invoked(row) < latestSendEvent)) {
+                    observed.set(transaction);
+                }
+            });
+        }
+        return observed.cardinality();
     }
 
     /** Returns the record with the strictest ruling of each transaction. */
