@@ -24,6 +24,7 @@ public final class AppliedEffect implements AutoCloseable {
     private EngineMetrics afterApply = EngineMetrics.NONE;
 
     private boolean disabling;
+    private boolean resettingAttempts;
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
 
@@ -67,6 +68,24 @@ public final class AppliedEffect implements AutoCloseable {
         if (effect instanceof FrameEffect && unreadable > 0 && unreadable >= open) {
             throw new IOException("the link's " + Impact.connections(unreadable)
                     + " carry no readable Kafka frames: TLS, raw SASL tokens, or another protocol");
+        }
+    }
+
+    /**
+     * Lets a cut that has closed no connection accept new ones, which its toxics reset before any byte passes. The
+     * operating system refuses the connections to a disabled proxy, so no engine could count those as a witness.
+     */
+    public void observeConnectionAttempts() {
+        synchronized (link) {
+            if (disabling && witness().isEmpty()) {
+                try {
+                    link.enable();
+                } catch (IOException e) {
+                    throw new LinkException("cannot apply " + this, e);
+                }
+                disabling = false;
+                resettingAttempts = true;
+            }
         }
     }
 
@@ -138,13 +157,20 @@ public final class AppliedEffect implements AutoCloseable {
         return new Impact(
                 enteredBytes(now),
                 toxicCounter(now, "held_bytes"),
-                toxicCounter(now, "affected_connections_total"),
+                affectedConnections(now),
                 disabling ? link.connectionsCut(now) : 0,
                 linkCounter(now::sent) - linkCounter(afterApply::sent),
                 new Impact.Frames(
                         toxicCounter(now, "frames_affected_total"),
                         toxicCounter(now, "frames_abandoned_total"),
                         toxicCounter(now, "frame_longest_wait_milliseconds")));
+    }
+
+    /** Of overlapping cuts, only the first one's toxic sees an attempt, so they share the counter of the link. */
+    private long affectedConnections(EngineMetrics now) {
+        return resettingAttempts
+                ? now.connections(link.name(), "reset_total") - afterApply.connections(link.name(), "reset_total")
+                : toxicCounter(now, "affected_connections_total");
     }
 
     /** An observer precedes its toxic, so the first bytes that it has counted may have passed unaffected. */

@@ -48,6 +48,7 @@ class LossyEffectsTest {
     @Test
     void cutResetsEstablishedConnectionsAndRefusesNewOnes() throws IOException {
         AppliedEffect cut = link.apply(new Cut(), Direction.BOTH);
+        cut.observeConnectionAttempts();
 
         assertThrows(SocketException.class, () -> established.getInputStream().read());
         assertThrows(ConnectException.class, link::connect);
@@ -56,6 +57,27 @@ class LossyEffectsTest {
         cut.heal();
         link.assertNewConnectionsWork();
         assertEquals(Optional.of("1 connection cut, no bytes passed since"), cut.witness());
+    }
+
+    @Test
+    void aConnectionAttemptIsTheWitnessOfEachCutOfAnIdleLink() throws IOException {
+        try (EchoLink idle = new EchoLink(mesh())) {
+            AppliedEffect first = idle.apply(new Cut(), Direction.BOTH);
+            first.observeConnectionAttempts();
+            AppliedEffect second = idle.apply(new Cut(), Direction.BOTH);
+            second.observeConnectionAttempts();
+            assertEquals(Optional.empty(), first.witness());
+
+            assertThrows(SocketException.class, idle::establish);
+            assertEquals(Optional.of("1 connection cut, no bytes passed since"), first.witness());
+            assertEquals(first.witness(), second.witness());
+
+            first.heal();
+            assertThrows(SocketException.class, idle::establish);
+            assertEquals(0, idle.server.received());
+            second.heal();
+            idle.assertNewConnectionsWork();
+        }
     }
 
     @ParameterizedTest

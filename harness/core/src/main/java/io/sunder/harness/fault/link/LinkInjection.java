@@ -191,6 +191,9 @@ final class LinkInjection implements Injection {
     public void start() {
         links.forEach((link, direction) ->
                 mesh.ports(link).forEach(port -> applied.add(mesh.apply(port, effect, direction))));
+        if (links.values().stream().anyMatch(effect::disablesProxy) && witness().isEmpty()) {
+            applied.forEach(AppliedEffect::observeConnectionAttempts);
+        }
     }
 
     @Override
