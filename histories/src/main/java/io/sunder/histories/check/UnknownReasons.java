@@ -6,6 +6,7 @@ import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
@@ -37,6 +38,9 @@ final class UnknownReasons {
 
     static void check(RunEvidence run, Report report) {
         of(run.history(), run.partitions()).forEach(report::add);
+        for (String problem : run.history().faults().notes().lostEvidence()) {
+            report.lostEvidence(List.of(Guarantee.REPLICATION), "the states of the replicas", problem);
+        }
     }
 
     private static List<UnknownReason> of(HistoryIndex history, CheckResult checked) {

@@ -175,6 +175,9 @@ public record HistoryHeader(
         if (!expectations.sends()) {
             expect.put("sends", false);
         }
+        if (expectations.allowLostEvidence()) {
+            expect.put("allow-lost-evidence", true);
+        }
         application.ifPresent(declared -> node.set("application", declared.toJson()));
         provenance.ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
@@ -244,7 +247,9 @@ public record HistoryHeader(
                 isExpected(expect, "final-read"),
                 isExpected(expect, "sends"),
                 !node.has("slice"),
-                new ProgressLimits(limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms")));
+                new ProgressLimits(limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms")),
+                field(expect, "allow-lost-evidence", JsonNode::isBoolean, "true or false")
+                        .asBoolean(false));
     }
 
     private static OptionalLong limit(JsonNode expect, String name) {
@@ -320,6 +325,7 @@ public record HistoryHeader(
      * @param sends whether sends are recorded; if not, a value without a send is not a phantom
      * @param complete whether all operations are present; a slice omits most, and any of them could explain an anomaly
      * @param progress the limits on stalls and unavailability
+     * @param allowLostEvidence whether the verdict can be valid although a check lost its evidence during the run
      */
     public record Expectations(
             long minAcknowledged,
@@ -327,7 +333,8 @@ public record HistoryHeader(
             boolean finalRead,
             boolean sends,
             boolean complete,
-            ProgressLimits progress) {
+            ProgressLimits progress,
+            boolean allowLostEvidence) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
@@ -336,7 +343,7 @@ public record HistoryHeader(
 
         /** Creates expectations for a history in which all operations are recorded. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead) {
-            this(minAcknowledged, unavailableLimitMs, finalRead, true, true, ProgressLimits.NONE);
+            this(minAcknowledged, unavailableLimitMs, finalRead, true, true, ProgressLimits.NONE, false);
         }
 
         /** Creates expectations for a history in which all operations are recorded and a final read is required. */
@@ -346,7 +353,13 @@ public record HistoryHeader(
 
         /** Returns a copy with other limits on stalls and unavailability. */
         public Expectations with(ProgressLimits limits) {
-            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits);
+            return new Expectations(
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, allowLostEvidence);
+        }
+
+        /** Returns a copy that does or does not allow a check to lose its evidence. */
+        public Expectations allowingLostEvidence(boolean allowed) {
+            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, allowed);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

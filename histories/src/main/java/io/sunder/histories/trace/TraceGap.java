@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
 
 /**
  * Marks traffic that passed but is missing from the trace. After a gap, the absence of a message proves nothing.
@@ -14,15 +15,28 @@ public record TraceGap(
         implements TraceEntry {
     /** What is missing. */
     public enum Kind {
-        /** One frame of a recorded API could not be parsed. */
+        /** A frame of a recorded API, or the rest of a connection that was readable, could not be parsed. */
         @JsonProperty("frame")
         FRAME,
-        /** A connection cannot be read from here on, in either direction, for example because it uses TLS. */
+        /** The same for a frame that is known to be a consumer's, so that no write is missing. */
+        @JsonProperty("consumer-frame")
+        CONSUMER_FRAME,
+        /** A connection was never readable, in either direction, for example because it uses TLS. */
         @JsonProperty("connection")
         CONNECTION,
         /** Records of the metadata log were missed or could not be decoded. No {@link MetadataChange} follows. */
         @JsonProperty("metadata")
         METADATA
+    }
+
+    /** Returns whether evidence was lost, as opposed to traffic that could never be read. */
+    public boolean losesEvidence() {
+        return kind != Kind.CONNECTION;
+    }
+
+    /** Returns the time and the reason of the gap, as a clause. */
+    public String describe() {
+        return String.format(Locale.ROOT, "the trace has a gap from %.1f s on: %s", timeNanos / 1e9, detail);
     }
 
     /** Returns whether the missing traffic is from or to a client. */

@@ -2,6 +2,7 @@ package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The last line of a trace: how much was recorded, and why the trace ends. A trace is always a prefix of the run: up to
@@ -32,7 +33,7 @@ public record TraceSummary(
         /** The trace ends before the history: it reached its size limit, or the recording failed or was killed. */
         @JsonProperty("truncated")
         TRUNCATED,
-        /** Nothing was recorded. */
+        /** No trace was requested, or none is possible. */
         @JsonProperty("absent")
         ABSENT
     }
@@ -40,6 +41,13 @@ public record TraceSummary(
     /** Returns the summary of a run without a trace. The reason continues the sentence "no trace: ". */
     public static TraceSummary absent(String reason) {
         return new TraceSummary(Status.ABSENT, reason, 0, 0, 0, 0, 0, 0);
+    }
+
+    /** Returns the time and the reason of the end of a truncated trace, as a clause. */
+    public Optional<String> earlyEnd() {
+        return status == Status.TRUNCATED
+                ? Optional.of(String.format(Locale.ROOT, "the trace ends at %.1f s: %s", endNanos / 1e9, reason))
+                : Optional.empty();
     }
 
     /** Returns one line for people, such as {@code 5,210 messages, 96 more folded}. */

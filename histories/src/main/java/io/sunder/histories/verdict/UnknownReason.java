@@ -88,6 +88,8 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         HISTORY_TRUNCATED(Category.MISSING_EVIDENCE, Guarantee.values()),
         /** The protocol trace is damaged, empty or truncated, or belongs to another run. */
         TRACE_UNUSABLE(Category.MISSING_EVIDENCE, Guarantee.REPLICATION),
+        /** A check lost its evidence during the run, for example because the protocol trace ended. */
+        EVIDENCE_LOST(Category.MISSING_EVIDENCE),
         /** The history has too few sends or polls, and contains operations that the checkers do not support. */
         UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
         /** The tool that wrote an imported log reported a problem itself. */
@@ -104,7 +106,7 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         FAULT_NOT_HEALED(Category.HARNESS),
         /** Injecting or healing a fault failed. */
         FAULT_FAILED(Category.HARNESS),
-        /** An external client program failed, or its output was invalid. */
+        /** A client of the workload or an external client program failed, or its output was invalid. */
         CLIENT_FAILED(Category.HARNESS, Guarantee.values()),
         /** A checker threw an exception. This is a bug in Sunder. */
         CHECKER_CRASHED(Category.HARNESS);

@@ -319,6 +319,35 @@ class ExternalWritesTest {
     }
 
     @Test
+    void writesAfterTheEndOfTheTraceAreUnknownUnlessAnEarlierOneWasLost() throws IOException {
+        write(ALL, plain(0, 7), 1);
+        trace.truncate("it is full");
+
+        assertEquals("unknown: incomplete-trace", summary(check(plain(0, 7))));
+        assertThat(summary(check())).startsWith("invalid");
+    }
+
+    @Test
+    void onlyALostFrameThatMayBeAWriteIsUnknown() throws IOException {
+        write(ALL, plain(0, 7), 1);
+        trace.gap(TraceGap.Kind.CONSUMER_FRAME, 1, CLIENT);
+        assertEquals("valid: ", summary(check(plain(0, 7))));
+
+        trace.gap(TraceGap.Kind.CONNECTION, CLIENT, 1);
+        trace.gap(TraceGap.Kind.FRAME, CLIENT, 1);
+        trace.gap(TraceGap.Kind.CONNECTION, CLIENT, 1);
+        assertEquals("unknown: incomplete-trace", summary(check(plain(0, 7))));
+    }
+
+    @Test
+    void theEndOfTheTraceLeavesTheWorkOfAnApplicationUndecided() throws IOException {
+        application = true;
+        trace.truncate("it is full");
+
+        assertThat(check().unknownMessages()).anyMatch(message -> message.contains("application's work was lost"));
+    }
+
+    @Test
     void aGuaranteeNamesEachUncheckedWriteOnce() throws IOException {
         write(ALL, plain(0, 7), 1);
         status = Status.UNREAD;

@@ -33,6 +33,7 @@ public final class TraceBuilder {
 
     private final List<TraceEntry> entries = new ArrayList<>();
     private String partition = "orders-0";
+    private String ending = "";
     private long timeNanos;
     private long eventsBefore;
     private long metadataOffset;
@@ -183,10 +184,16 @@ public final class TraceBuilder {
     public TraceSummary read(Consumer<? super TraceEntry> consumer) {
         entries.forEach(consumer);
         long messages = entries.stream().filter(TraceMessage.class::isInstance).count();
-        return new TraceSummary(TraceSummary.Status.COMPLETE, "", messages, 0, 0, 0, 0, timeNanos);
+        TraceSummary.Status status = ending.isEmpty() ? TraceSummary.Status.COMPLETE : TraceSummary.Status.TRUNCATED;
+        return new TraceSummary(status, ending, messages, 0, 0, 0, 0, timeNanos);
     }
 
-    /** Writes a complete trace, compressed as the name of the file says. */
+    /** Makes the trace end before its run. */
+    public void truncate(String reason) {
+        ending = reason;
+    }
+
+    /** Writes the trace, compressed as the name of the file says. */
     public TraceFile write(Path file) {
         try (TraceWriter writer =
                 new TraceWriter(Compression.of(file).compress(Files.newOutputStream(file)), Optional.empty())) {

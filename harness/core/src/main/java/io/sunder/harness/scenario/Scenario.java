@@ -157,6 +157,7 @@ public record Scenario(
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
      * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
+     * @param allowLostEvidence whether the run can be valid although a check lost its evidence
      */
     public record Limits(
             Duration time,
@@ -165,19 +166,20 @@ public record Scenario(
             int minAcknowledged,
             Duration unavailable,
             Optional<Duration> maxUnavailable,
-            int traceMb) {
+            int traceMb,
+            boolean allowLostEvidence) {
         /** The default of {@code trace-limit-mb}: about a million messages. */
         public static final int DEFAULT_TRACE_MB = 32;
 
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
             return new Limits(
-                    time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
+                    time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb, allowLostEvidence);
         }
 
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
-            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable, traceMb);
+            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable, traceMb, allowLostEvidence);
         }
     }
 

@@ -199,6 +199,7 @@ public final class ScenarioFile {
                 file.integer("min-acknowledged"),
                 file.duration("unavailable-limit"),
                 file.find("max-unavailable").map(YamlValue::duration),
-                file.integer("trace-limit-mb"));
+                file.integer("trace-limit-mb"),
+                file.find("allow-lost-evidence").map(YamlValue::bool).orElse(false));
     }
 }

@@ -128,6 +128,11 @@ public final class ScenarioSyntax {
                             ScalarSyntax.integer(0, Integer.MAX_VALUE),
                             "The maximum size of the protocol trace on disk. With 0, no trace is recorded.")
                     .orElse(Scenario.Limits.DEFAULT_TRACE_MB),
+            key(
+                            "allow-lost-evidence",
+                            ScalarSyntax.BOOLEAN,
+                            "Whether the run can be valid although a check lost its evidence, as when the trace ends early.")
+                    .orElse(false),
             key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
                     .orElse(1),
             key(

@@ -103,6 +103,8 @@ public final class ScenarioWriter {
                 limits.maxUnavailable(),
                 "trace-limit-mb",
                 YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
+                "allow-lost-evidence",
+                YamlMapping.unless(false, limits.allowLostEvidence()),
                 "seed",
                 scenario.seed(),
                 "claim",

@@ -25,6 +25,7 @@ import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -87,18 +88,23 @@ public final class ApplicationCheck {
             read(run.trace(), risks);
         } else {
             ApplicationCheck check = new ApplicationCheck(history, contract.get());
-            check.compare(read(run.trace(), risks.andThen(check.trace)) && !check.trace.hasGap(), report);
+            TraceSummary traced = read(run.trace(), risks.andThen(check.trace));
+            check.compare(traced.status() == TraceSummary.Status.COMPLETE && !check.trace.hasGap(), report);
+            // The requests show whether the faults met any work, and when the application had caught up.
+            Optional<String> lost =
+                    check.trace.firstLoss().map(TraceGap::describe).or(traced::earlyEnd);
+            lost.ifPresent(why -> report.lostEvidence(List.of(Guarantee.PROCESSING), "the application's work", why));
             report.add(check.summary());
         }
         risks.found().forEach(report::add);
     }
 
-    /** Returns whether the trace is complete. The check of the invariants reports a damaged one. */
-    private static boolean read(TraceFile file, Consumer<TraceEntry> consumer) {
+    /** Reads the trace. The check of the invariants reports a damaged one. */
+    private static TraceSummary read(TraceFile file, Consumer<TraceEntry> consumer) {
         try {
-            return file.read(consumer).status() == TraceSummary.Status.COMPLETE;
+            return file.read(consumer);
         } catch (HistoryException damaged) {
-            return false;
+            return TraceSummary.absent("it is damaged");
         }
     }
 

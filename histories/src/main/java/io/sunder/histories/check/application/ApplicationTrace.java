@@ -93,6 +93,7 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     private final List<Write> writes = new ArrayList<>();
     private final Map<Position, Write> writers = new HashMap<>();
     private boolean hasGap;
+    private Optional<TraceGap> firstLoss = Optional.empty();
 
     ApplicationTrace(ApplicationContract contract, ApplicationTimeline timeline) {
         this.contract = contract;
@@ -103,8 +104,12 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     @Override
     public void accept(TraceEntry entry) {
         if (entry instanceof TraceGap gap) {
-            hasGap |= InstanceNames.number(gap.from()).isPresent()
+            boolean ofInstance = InstanceNames.number(gap.from()).isPresent()
                     || InstanceNames.number(gap.to()).isPresent();
+            hasGap |= ofInstance;
+            if (ofInstance && gap.losesEvidence() && firstLoss.isEmpty()) {
+                firstLoss = Optional.of(gap);
+            }
         } else if (entry instanceof MessageDelivery delivery) {
             Optional.ofNullable(held.remove(delivery.message()))
                     .filter(exchange -> delivery.delivered())
@@ -271,5 +276,10 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     /** Returns whether some traffic of the instances could not be recorded. */
     boolean hasGap() {
         return hasGap;
+    }
+
+    /** Returns the first gap at which a message of an instance was lost. */
+    Optional<TraceGap> firstLoss() {
+        return firstLoss;
     }
 }

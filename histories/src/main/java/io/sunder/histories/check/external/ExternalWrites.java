@@ -14,6 +14,7 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.ExternalRead;
 import io.sunder.histories.trace.FinalBatches;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.ClientCoverage;
@@ -121,6 +122,9 @@ public final class ExternalWrites {
                 .mapToLong(Findings::count)
                 .sum();
         report(coverage, forbidden, report);
+        coverage.unchecked().stream()
+                .filter(part -> isGap(part.reason()))
+                .forEach(part -> reportGap(part, summary, report));
     }
 
     private void report(ClientCoverage coverage, long forbidden, Report report) {
@@ -129,16 +133,25 @@ public final class ExternalWrites {
         report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
         for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
             report.compared(guarantee, compared, "record", "%s of your clients");
-            coverage.unchecked().stream()
-                    .filter(part -> isGap(part.reason()))
-                    .forEach(part -> report.untested(guarantee, part.subject(), part.why()));
         }
-        coverage.unchecked().stream()
-                .filter(part -> preventsValid(part.reason()))
-                .forEach(part -> report.add(
-                        new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe())));
         if (isRelevant(coverage)) {
             report.add(coverage);
+        }
+    }
+
+    private void reportGap(Unchecked part, TraceSummary summary, Report report) {
+        List<Guarantee> guarantees = List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES);
+        Optional<String> lost = batches.gap()
+                .filter(TraceGap::losesEvidence)
+                .map(TraceGap::describe)
+                .or(summary::earlyEnd);
+        if (part.reason() == Reason.INCOMPLETE_TRACE && lost.isPresent()) {
+            report.lostEvidence(guarantees, "the writes of your clients", lost.get());
+            return;
+        }
+        guarantees.forEach(guarantee -> report.untested(guarantee, part.subject(), part.why()));
+        if (preventsValid(part.reason())) {
+            report.add(new UnknownReason(UnknownReason.Kind.CLIENTS_NOT_CHECKED, "not checked: " + part.describe()));
         }
     }
 
@@ -265,9 +278,8 @@ public final class ExternalWrites {
 
     /** Returns whether a run with such writes is unknown. */
     private boolean preventsValid(Reason reason) {
-        return isGap(reason)
-                && (read.required()
-                        || Set.of(Reason.UNREAD, Reason.NO_MARKER, Reason.WORKLOAD_TOPIC)
-                                .contains(reason));
+        return read.required()
+                || Set.of(Reason.UNREAD, Reason.NO_MARKER, Reason.WORKLOAD_TOPIC)
+                        .contains(reason);
     }
 }

@@ -98,7 +98,10 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
                     .ifPresent(this::response);
         } else if (entry instanceof MetadataChange change) {
             metadata(change);
-        } else if (entry instanceof TraceGap missing && missing.involvesClient() && gap.isEmpty()) {
+        } else if (entry instanceof TraceGap missing
+                && missing.involvesClient()
+                && missing.kind() != TraceGap.Kind.CONSUMER_FRAME
+                && gap.filter(TraceGap::losesEvidence).isEmpty()) {
             gap = Optional.of(missing);
         }
     }
@@ -232,7 +235,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
         return deletionSequences.getOrDefault(topic, -1L);
     }
 
-    /** Returns the first traffic of a client that could not be recorded. */
+    /** Returns a gap that may hide writes: the first that loses evidence, if any does. */
     public Optional<TraceGap> gap() {
         return gap;
     }

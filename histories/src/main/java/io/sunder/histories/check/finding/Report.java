@@ -172,6 +172,18 @@ public final class Report {
         untested.add(new Untested(guarantee, new Gap(what, why)));
     }
 
+    /**
+     * Records that a check lost its evidence during the run. Unlike a check that was never possible, this makes the
+     * verdict unknown, unless the header allows it.
+     */
+    public void lostEvidence(List<Guarantee> guarantees, String what, String why) {
+        guarantees.forEach(guarantee -> untested(guarantee, what, why));
+        if (!history.expectations().allowLostEvidence()) {
+            add(new UnknownReason(
+                    UnknownReason.Kind.EVIDENCE_LOST, "evidence for " + what + " was lost: " + why, guarantees));
+        }
+    }
+
     /** Returns the locations of the single findings, other than notes and consequences. */
     public Stream<AnomalyLocations> locations() {
         return cells.entrySet().stream()

@@ -6,7 +6,9 @@ import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -73,7 +75,10 @@ public final class InvariantCheck {
         Optional<String> missing = whyIncomplete(trace, summary, monitor)
                 .or(() -> unexplainedFetch(monitor))
                 .or(() -> lastingDamage(monitor));
-        if (missing.isPresent()) {
+        Optional<String> lost = lostEvidence(summary, monitor);
+        if (lost.isPresent()) {
+            report.lostEvidence(List.of(Guarantee.REPLICATION), INVARIANTS, lost.get());
+        } else if (missing.isPresent()) {
             report.untested(Guarantee.REPLICATION, INVARIANTS, missing.get());
         } else {
             report.compared(Guarantee.REPLICATION, monitor.followerFetches(), "fetch offset", "%s of followers");
@@ -85,11 +90,26 @@ public final class InvariantCheck {
             return Optional.of(
                     "there is no protocol trace" + (trace.path().isPresent() ? ": " + summary.reason() : ""));
         }
-        return monitor.gap()
-                .map(gap -> "the trace has a gap from " + Extent.seconds(gap.timeNanos()) + " on: " + gap.detail())
-                .or(() -> Optional.of(summary)
-                        .filter(end -> end.status() == TraceSummary.Status.TRUNCATED)
-                        .map(end -> "the trace ends at " + Extent.seconds(end.endNanos()) + ": " + end.reason()));
+        return monitor.gap().map(TraceGap::describe).or(summary::earlyEnd);
+    }
+
+    /**
+     * Returns why the check ended early, unless it was never possible: the nodes use another protocol, the recorded part
+     * of the run shows no followers, or their fetches have no leader epochs.
+     */
+    private static Optional<String> lostEvidence(TraceSummary summary, TraceMonitor monitor) {
+        if (monitor.gap().isPresent()) {
+            return monitor.gap()
+                    .filter(gap -> gap.losesEvidence() || monitor.followerFetches() > 0)
+                    .map(TraceGap::describe);
+        }
+        if (summary.earlyEnd().isPresent() && (monitor.hasFollowers() || summary.messages() == 0)) {
+            return summary.earlyEnd();
+        }
+        boolean missedEpoch = monitor.unexplainedFetches().values().stream()
+                .anyMatch(message -> message.body() instanceof FetchApi.Request fetch
+                        && fetch.partitions().stream().anyMatch(position -> position.currentLeaderEpoch() >= 0));
+        return missedEpoch ? unexplainedFetch(monitor) : Optional.empty();
     }
 
     private static Optional<String> unexplainedFetch(TraceMonitor monitor) {

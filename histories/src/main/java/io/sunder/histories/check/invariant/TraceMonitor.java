@@ -57,6 +57,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
     private Optional<TraceGap> gap = Optional.empty();
     private long followerFetches;
+    private boolean hasFollowers;
 
     TraceMonitor(HistoryIndex history) {
         this.run = new RunFacts(history);
@@ -82,6 +83,11 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     /** Returns the number of checked fetches of followers, by partition. There are none without a KRaft metadata log. */
     long followerFetches() {
         return followerFetches;
+    }
+
+    /** Returns whether the metadata log has shown a partition with several replicas. */
+    boolean hasFollowers() {
+        return hasFollowers;
     }
 
     /** Returns, for each partition whose check it ended, the fetch in a leader epoch that the trace does not show. */
@@ -128,6 +134,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     private void onMetadata(MetadataChange change) {
         if (change.state() instanceof MetadataChange.Partition state) {
+            hasFollowers |= state.replicas().size() > 1;
             boolean existed = change.initial() || state.partitionEpoch() > 0;
             MetadataChange.Partition named = state.named(historyName(state.partition()));
             partitions.computeIfAbsent(

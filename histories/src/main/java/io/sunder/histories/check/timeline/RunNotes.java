@@ -52,6 +52,11 @@ public final class RunNotes {
         return problemsOf(NoteKind.UNTESTED);
     }
 
+    /** Returns the failures of the cluster's observers. */
+    public List<String> lostEvidence() {
+        return problemsOf(NoteKind.EVIDENCE_LOST);
+    }
+
     /** Returns the reasons why the cluster never became ready. */
     public List<String> neverReady() {
         return problemsOf(NoteKind.NEVER_READY);

@@ -24,9 +24,11 @@ public sealed interface NemesisEvent extends RunEvent
         STOPPED,
         /** The run did not reach something that its scenario was meant to test. */
         UNTESTED,
+        /** An observer of the cluster has failed, so the checks of replication lack its reports. */
+        EVIDENCE_LOST,
         /** The cluster never became ready. */
         NEVER_READY,
-        /** An external client program has failed. */
+        /** A client of the workload or an external client program has failed. */
         CLIENT,
         /** A tool whose log was imported has itself reported a problem. */
         ALARM,

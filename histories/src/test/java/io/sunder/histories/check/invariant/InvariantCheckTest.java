@@ -14,21 +14,19 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
-import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
-import io.sunder.histories.trace.TraceSummary;
-import io.sunder.histories.trace.TraceWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,12 +81,12 @@ class InvariantCheckTest extends TracedRun {
     }
 
     @Test
-    void aGapBetweenNodesEndsTheCheckWithAWarning() {
+    void aGapBetweenNodesLosesTheEvidence() {
         trace.fetch(2, 1, 0, 0, -1);
         trace.gap(TraceGap.Kind.FRAME, 2, 1);
         commitPrematurely();
         assertLegal();
-        assertNotChecked("the trace has a gap from 0.0 s on", verdict());
+        assertLost("the trace has a gap from 0.0 s on", verdict());
     }
 
     @Test
@@ -99,35 +97,59 @@ class InvariantCheckTest extends TracedRun {
     }
 
     @ParameterizedTest
-    @CsvSource({"METADATA", "FRAME", "CONNECTION"})
-    void aGapWithoutMetadataLeavesReplicationUnchecked(TraceGap.Kind kind) {
+    @CsvSource({"METADATA", "FRAME"})
+    void aGapWithoutMetadataLosesTheEvidence(TraceGap.Kind kind) {
         Path history = write();
         TraceBuilder onlyGap = new TraceBuilder();
         onlyGap.gap(kind, 2, 1);
         onlyGap.write(directory.resolve(TraceFile.NAME));
-        assertNotChecked("the trace has a gap", HistoryCheck.check(history));
+        assertLost("the trace has a gap", HistoryCheck.check(history));
     }
 
     @Test
-    void aFetchInAnEpochThatTheTraceLacksLeavesReplicationUnchecked() {
+    void aFetchInAnEpochThatTheTraceLacksLosesTheEvidence() {
         trace.fetch(2, 1, 0, 1, -1);
-        assertNotChecked("a follower of orders-0 fetched in a leader epoch that the trace does not show", verdict());
+        assertLost("a follower of orders-0 fetched in a leader epoch that the trace does not show", verdict());
     }
 
     @Test
-    void aTraceThatEndsBeforeTheRunLeavesReplicationUnchecked() throws IOException {
+    void aFollowerWithoutLeaderEpochsCouldNeverBeChecked() {
+        trace.fetch(2, 1, 0, -1, -1);
+        assertNotChecked("a follower of orders-0", verdict());
+    }
+
+    @Test
+    void aTraceThatEndsBeforeTheRunLosesTheEvidenceUnlessTheHeaderAllowsThat() {
         commitTen(2, 3);
         assertEquals(
                 Status.HELD, verdict().guarantees().of(Guarantee.REPLICATION).status());
+        trace.truncate("it is full");
+        assertLost("the trace ends at 0.0 s: it is full", verdict());
+
+        headerFields = "\"expect\":{\"allow-lost-evidence\":true},";
+        assertNotChecked("it is full", verdict());
+    }
+
+    @Test
+    void theEndOfATraceWithoutFollowersLosesNothing() {
         Path history = write();
-        try (TraceWriter writer =
-                new TraceWriter(Files.newOutputStream(directory.resolve(TraceFile.NAME)), Optional.empty())) {
-            for (TraceEntry entry : trace.entries()) {
-                writer.write(entry);
-            }
-            writer.finish(new TraceSummary(TraceSummary.Status.TRUNCATED, "it is full", 8, 0, 0, 0, 5, 2_000_000_000));
-        }
-        assertNotChecked("the trace ends at 2.0 s: it is full", HistoryCheck.check(history));
+        TraceBuilder ofClients = new TraceBuilder();
+        ofClients.truncate("it is full");
+        ofClients.write(directory.resolve(TraceFile.NAME));
+        assertLost("it is full", HistoryCheck.check(history));
+
+        ofClients.produce(1, -1, 5);
+        ofClients.write(directory.resolve(TraceFile.NAME));
+        assertNotChecked("it is full", HistoryCheck.check(history));
+    }
+
+    @Test
+    void aFailedObserverLosesTheEvidence() throws IOException {
+        commitTen(2, 3);
+        Path file = Files.writeString(write(), """
+                {"index":0,"time":1,"process":"nemesis","type":"info","f":"evidence-lost","value":{"problems":["it died"]}}
+                """, StandardOpenOption.APPEND);
+        assertLost("it died", HistoryCheck.check(file));
     }
 
     @Test
@@ -229,6 +251,13 @@ class InvariantCheckTest extends TracedRun {
                         new FindingChoice.Named(AnomalyKind.PREMATURE_COMMIT, 1),
                         directory.resolve("s.jsonl")));
         assertTrue(e.getMessage().contains("no protocol trace"));
+    }
+
+    private static void assertLost(String reason, Verdict verdict) {
+        GuaranteeResult replication = verdict.guarantees().of(Guarantee.REPLICATION);
+        assertEquals(Status.UNDECIDED, replication.status());
+        assertTrue(replication.summary().contains(reason), replication::summary);
+        assertTrue(verdict.unknown().stream().anyMatch(one -> one.kind() == UnknownReason.Kind.EVIDENCE_LOST));
     }
 
     private static void assertNotChecked(String reason, Verdict verdict) {

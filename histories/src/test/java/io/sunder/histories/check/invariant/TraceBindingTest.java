@@ -226,7 +226,7 @@ class TraceBindingTest extends TracedRun {
         Files.write(traceFile, new byte[0]);
         assertThat(HistoryCheck.check(historyFile).unknown())
                 .map(UnknownReason::kind)
-                .containsExactly(UnknownReason.Kind.HISTORY_TRUNCATED);
+                .containsExactly(UnknownReason.Kind.HISTORY_TRUNCATED, UnknownReason.Kind.EVIDENCE_LOST);
     }
 
     @ParameterizedTest

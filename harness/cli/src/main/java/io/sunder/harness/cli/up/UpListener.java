@@ -97,7 +97,8 @@ public final class UpListener implements RunListener, AutoCloseable {
                         1,
                         limits.unavailable(),
                         limits.maxUnavailable(),
-                        limits.traceMb()));
+                        limits.traceMb(),
+                        limits.allowLostEvidence()));
     }
 
     private static String copyName(String topic) {

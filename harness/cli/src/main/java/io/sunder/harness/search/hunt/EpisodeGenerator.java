@@ -117,7 +117,8 @@ final class EpisodeGenerator implements Episodes {
                 10,
                 Duration.ofSeconds(1),
                 Optional.empty(),
-                Limits.DEFAULT_TRACE_MB);
+                Limits.DEFAULT_TRACE_MB,
+                false);
     }
 
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */

@@ -58,6 +58,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void anEpisodeThatLostItsEvidenceIsUnknownEvenWithAKnownBug() {
+        for (RunResult run : List.of(known(), withoutViolation())) {
+            Diagnosis diagnosis = diagnose(run, UnknownReason.Kind.EVIDENCE_LOST);
+
+            assertThat(diagnosis.isVacuous()).isFalse();
+            assertEquals(TrialResult.Category.UNKNOWN, diagnosis.result().category());
+        }
+    }
+
+    @Test
     void aKnownBugHidesNoOtherCause() {
         Diagnosis diagnosis = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
 

@@ -62,7 +62,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     private PartitionImage image = new PartitionImage();
     private Position position = Position.START;
     private boolean loading = true;
-    private boolean failed;
+    private Optional<String> failure = Optional.empty();
 
     /** The leader whose committed records the last poll has read completely. */
     private Optional<Leader> caughtUpWith = Optional.empty();
@@ -95,7 +95,7 @@ public final class MetadataLogFollower implements AutoCloseable {
     public Optional<Update> poll() {
         try {
             caughtUpWith = Optional.empty();
-            Optional<Leader> leader = failed ? Optional.empty() : findLeader();
+            Optional<Leader> leader = failure.isPresent() ? Optional.empty() : findLeader();
             Optional<Update> update = leader.flatMap(this::follow);
             quorum = new QuorumView(
                     leader.stream().mapToInt(found -> found.connection.nodeId()).findFirst(),
@@ -104,9 +104,14 @@ public final class MetadataLogFollower implements AutoCloseable {
             return update;
         } catch (RuntimeException e) {
             LOG.warn("stopped following the metadata log at offset {}", position.offset(), e);
-            failed = true;
+            failure = Optional.of("the metadata log cannot be read from offset " + position.offset() + " on: " + e);
             return Optional.empty();
         }
+    }
+
+    /** Returns why the polls have stopped for good, if they have. */
+    public Optional<String> failure() {
+        return failure;
     }
 
     /** Returns the partitions that the polls have read, by name. */

@@ -85,7 +85,7 @@ final class CaptureMerger {
         }
         passOn(untilNanos);
         if (overflowed) {
-            throw new IOException("the traffic was faster than the recorder");
+            throw new IOException("the frames in transit exceeded the capture buffer");
         }
         return caughtUp;
     }

@@ -13,10 +13,13 @@ import io.sunder.histories.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.commons.io.output.CountingOutputStream;
 
 /** The trace file of one run. It ends at its size limit or at the first failure, so it is a prefix of the run. */
@@ -29,6 +32,8 @@ final class TraceOutput {
     private final long limitBytes;
     private final FetchFolder folder = new FetchFolder(this::write);
     private final Map<String, Long> lowestOffsets = new HashMap<>();
+    private final Consumer<String> onLoss;
+    private final Set<TraceGap.Kind> announcedGaps = EnumSet.noneOf(TraceGap.Kind.class);
     private Optional<String> ending = Optional.empty();
     private long sequence;
     private long messages;
@@ -37,9 +42,11 @@ final class TraceOutput {
     private long omitted;
     private long endNanos;
     private long flushedNanos;
-    private String unreadableReason = "";
+    private String absenceReason = "";
 
-    TraceOutput(Path path, long limitBytes, String history) throws IOException {
+    /** {@code onLoss} is told of an early end, and of the first gap of each kind that loses evidence. */
+    TraceOutput(Path path, long limitBytes, String history, Consumer<String> onLoss) throws IOException {
+        this.onLoss = onLoss;
         this.file = new CountingOutputStream(Files.newOutputStream(path));
         this.writer = new TraceWriter(Compression.of(path).compress(file), Optional.of(history));
         this.limitBytes = limitBytes;
@@ -62,6 +69,9 @@ final class TraceOutput {
                 }
             }
         }
+        if (entry instanceof TraceGap gap && gap.losesEvidence() && isOpen() && announcedGaps.add(gap.kind())) {
+            onLoss.accept(gap.describe());
+        }
         folder.add(entry);
     }
 
@@ -82,12 +92,24 @@ final class TraceOutput {
     /** Ends the trace after the entries so far. */
     void end(String reason) {
         folder.finish();
-        ending = ending.or(() -> Optional.of(reason));
+        truncate(reason);
+    }
+
+    /** States why the trace will have no entries, although nothing has failed. */
+    void absent(String reason) {
+        absenceReason = reason;
+    }
+
+    private void truncate(String reason) {
+        if (isOpen()) {
+            ending = Optional.of(reason);
+            summary().earlyEnd().ifPresent(onLoss);
+        }
     }
 
     private void write(TraceEntry entry) {
-        if (file.getByteCount() >= limitBytes && isOpen()) {
-            ending = Optional.of("it reached the scenario's trace-limit-mb");
+        if (file.getByteCount() >= limitBytes) {
+            truncate("it reached the scenario's trace-limit-mb");
         }
         if (!isOpen()) {
             omitted += entry instanceof TraceMessage ? 1 : 0;
@@ -101,7 +123,7 @@ final class TraceOutput {
                 writer.flush();
             }
         } catch (IOException e) {
-            ending = Optional.of("it cannot be written: " + IoReason.of(e));
+            truncate("it cannot be written: " + IoReason.of(e));
         }
     }
 
@@ -109,33 +131,35 @@ final class TraceOutput {
         endNanos = entry.timeNanos();
         if (entry instanceof TraceMessage) {
             messages++;
-        } else if (entry instanceof TraceGap gap && gap.kind() == TraceGap.Kind.FRAME) {
+        } else if (entry instanceof TraceGap gap && (gap.kind() == TraceGap.Kind.FRAME || gap.kind() == TraceGap.Kind.CONSUMER_FRAME)) {
             unparsed++;
         } else if (entry instanceof TraceGap gap && gap.kind() == TraceGap.Kind.CONNECTION) {
             unreadableConnections++;
-            unreadableReason = gap.detail();
+            absenceReason = gap.detail();
         }
     }
 
     /** Writes the summary and closes the file. */
     TraceSummary close() throws IOException {
         folder.finish();
-        Optional<String> reason =
-                ending.or(() -> Optional.of(unreadableReason).filter(text -> messages == 0 && !text.isEmpty()));
-        Status status = reason.isEmpty() ? Status.COMPLETE : messages == 0 ? Status.ABSENT : Status.TRUNCATED;
-        TraceSummary summary = new TraceSummary(
-                status,
-                reason.orElse(""),
+        TraceSummary summary = summary();
+        try (writer) {
+            writer.finish(summary);
+        }
+        return summary;
+    }
+
+    private TraceSummary summary() {
+        boolean absent = messages + unparsed == 0 && !absenceReason.isEmpty();
+        return new TraceSummary(
+                ending.isPresent() ? Status.TRUNCATED : absent ? Status.ABSENT : Status.COMPLETE,
+                ending.orElse(absent ? absenceReason : ""),
                 messages,
                 folder.foldedMessages(),
                 unparsed,
                 unreadableConnections,
                 omitted,
                 endNanos);
-        try (writer) {
-            writer.finish(summary);
-        }
-        return summary;
     }
 
     /** Returns the checksum of the closed file. */

@@ -7,6 +7,7 @@ import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.CapturedEvent;
 import io.sunder.harness.proxy.frame.FrameCapture;
 import io.sunder.histories.history.InstanceNames;
+import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the traffic of a cluster from its start, and writes a trace for each run on it. A failure ends the trace with
- * its reason, and never affects the traffic or the run. Thread-safe.
+ * its reason, and never affects the traffic. Thread-safe.
  */
 public final class TraceRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TraceRecorder.class);
@@ -66,8 +67,16 @@ public final class TraceRecorder implements AutoCloseable {
      * @param originNanos the time at which its clock is zero
      * @param events returns the number of its events so far, without blocking
      * @param onCompleted records the checksum of the completed trace in it
+     * @param onLoss tells the user of a gap or an early end, which the trace itself records
+     * @param onUnwritable records why there is no file
      */
-    public record TracedHistory(String identity, long originNanos, LongSupplier events, Consumer<String> onCompleted) {}
+    public record TracedHistory(
+            String identity,
+            long originNanos,
+            LongSupplier events,
+            Consumer<String> onCompleted,
+            Consumer<String> onLoss,
+            Consumer<String> onUnwritable) {}
 
     /** The trace of one run. */
     public interface Recording extends AutoCloseable {
@@ -228,16 +237,21 @@ public final class TraceRecorder implements AutoCloseable {
         poll();
         TraceOutput out;
         try {
-            out = new TraceOutput(file, limitBytes, history.identity());
+            out = new TraceOutput(file, limitBytes, history.identity(), history.onLoss());
         } catch (IOException e) {
             LOG.warn("the trace {} cannot be created", file, e);
+            history.onUnwritable().accept("the trace cannot be created: " + IoReason.of(e));
             return () -> {};
         }
         output = Optional.of(out);
         originNanos = history.originNanos();
         merger.ifPresent(CaptureMerger::resetMarker);
         nextEvent = history.events();
-        decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.end(stopReason));
+        if (failed) {
+            out.end(stopReason);
+        } else {
+            decoder.ifPresentOrElse(traffic -> traffic.begin(out), () -> out.absent(stopReason));
+        }
         return () -> end(out, history);
     }
 

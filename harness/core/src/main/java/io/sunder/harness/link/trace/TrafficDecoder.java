@@ -12,6 +12,7 @@ import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,16 @@ import org.apache.kafka.common.requests.RequestHeader;
 final class TrafficDecoder {
     private static final int MAX_IN_FLIGHT = 4096;
 
+    private static final Set<ApiKeys> CONSUMER_APIS = EnumSet.of(
+            ApiKeys.FETCH,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.LIST_OFFSETS,
+            ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+            ApiKeys.OFFSET_COMMIT,
+            ApiKeys.OFFSET_FETCH,
+            ApiKeys.HEARTBEAT,
+            ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+
     private final TopicNames names;
     private final MessageDecoder messages;
     private final EventFeed feed;
@@ -48,7 +59,7 @@ final class TrafficDecoder {
 
     /** A request without a response so far. {@code session} is empty unless it is a full Fetch request. */
     private static final class InFlight {
-        private final RequestHeader header;
+        private RequestHeader header;
         private List<FetchSessions.Member> session = List.of();
         private long sequence = -1;
 
@@ -65,10 +76,21 @@ final class TrafficDecoder {
         private final Map<Long, Long> held = new HashMap<>();
 
         private Optional<String> unreadable = Optional.empty();
+        /** Whether a response has matched a request. The first bytes of another protocol can resemble a request. */
+        private boolean speaksKafka;
 
         Connection(long id, TraceRecorder.Route route) {
             this.id = id;
             this.route = route;
+        }
+
+        InFlight track(RequestHeader header) {
+            InFlight request = new InFlight(header);
+            inFlight.put(header.correlationId(), request);
+            if (inFlight.size() > MAX_IN_FLIGHT) {
+                inFlight.remove(inFlight.keySet().iterator().next());
+            }
+            return request;
         }
 
         /** Returns the name of the application's instance that opened the connection, if one did. */
@@ -140,32 +162,57 @@ final class TrafficDecoder {
 
     private void frame(Connection connection, CapturedEvent event) {
         boolean request = event.kind() == CapturedEvent.Kind.REQUEST;
-        String problem = "the frame has " + event.size() + " bytes";
-        try {
-            if (event.isComplete()) {
-                if (request) {
-                    request(connection, event);
-                } else {
-                    response(connection, event);
-                }
-                return;
-            }
-        } catch (RuntimeException malformed) {
-            // The message of the exception might quote the frame.
-            problem = "the frame cannot be parsed: " + malformed.getClass().getSimpleName();
-        }
         TraceRecorder.Route route = request ? connection.route : connection.route.reversed();
-        gap(TraceGap.Kind.FRAME, route.from(), route.to(), problem);
+        ByteBuffer head = event.bytes().slice();
+        InFlight exchange = request ? connection.track(fixedHeader(head)) : connection.inFlight.remove(head.getInt(0));
+        if (exchange == null) {
+            gap(TraceGap.Kind.FRAME, route.from(), route.to(), "a response has no known request");
+            return;
+        }
+        connection.speaksKafka |= !request;
+        ApiKeys api = exchange.header.apiKey();
+        Optional<String> problem = decode(connection, event, exchange);
+        // Metadata requests are captured, but are no part of the trace.
+        if (problem.isPresent() && api != ApiKeys.METADATA) {
+            boolean ofConsumer = TraceMessage.isClient(connection.route.from()) && CONSUMER_APIS.contains(api);
+            String frame = (request ? "a request of " : "a response of ") + api.name + " version "
+                    + exchange.header.apiVersion();
+            TraceGap.Kind kind = ofConsumer ? TraceGap.Kind.CONSUMER_FRAME : TraceGap.Kind.FRAME;
+            gap(kind, route.from(), route.to(), frame + " cannot be parsed: " + problem.get());
+        }
     }
 
-    private void request(Connection connection, CapturedEvent event) {
+    /** Reads the first eight bytes of a request, which are captured of every frame and are the same in all versions. */
+    private static RequestHeader fixedHeader(ByteBuffer head) {
+        return new RequestHeader(ApiKeys.forId(head.getShort()), head.getShort(), "", head.getInt());
+    }
+
+    /** Records a frame, or returns why that is impossible. */
+    private Optional<String> decode(Connection connection, CapturedEvent event, InFlight exchange) {
+        ApiKeys api = exchange.header.apiKey();
+        if (!api.isVersionSupported(exchange.header.apiVersion())) {
+            return Optional.of("Sunder knows only the versions " + api.oldestVersion() + " to " + api.latestVersion());
+        }
+        if (!event.isComplete()) {
+            return Optional.of("its " + event.size() + " bytes are too many to capture");
+        }
+        try {
+            if (event.kind() == CapturedEvent.Kind.REQUEST) {
+                request(connection, event, exchange);
+            } else {
+                response(connection, event, exchange);
+            }
+            return Optional.empty();
+        } catch (RuntimeException malformed) {
+            // The message of the exception might quote the frame.
+            return Optional.of(malformed.getClass().getSimpleName());
+        }
+    }
+
+    private void request(Connection connection, CapturedEvent event, InFlight request) {
         ByteBuffer frame = event.bytes().slice();
         RequestHeader header = MessageDecoder.requestHeader(frame);
-        InFlight request = new InFlight(header);
-        connection.inFlight.put(header.correlationId(), request);
-        if (connection.inFlight.size() > MAX_IN_FLIGHT) {
-            connection.inFlight.remove(connection.inFlight.keySet().iterator().next());
-        }
+        request.header = header;
         if (header.apiKey() == ApiKeys.METADATA) {
             connection.instance().ifPresent(instance -> activity.named(instance, namedTopics(header, frame)));
             return;
@@ -189,12 +236,8 @@ final class TrafficDecoder {
                 .toList();
     }
 
-    private void response(Connection connection, CapturedEvent event) {
+    private void response(Connection connection, CapturedEvent event, InFlight request) {
         ByteBuffer frame = event.bytes().slice();
-        InFlight request = connection.inFlight.remove(frame.getInt(0));
-        if (request == null) {
-            throw new IllegalStateException("the header of the request could not be parsed");
-        }
         RequestHeader header = request.header;
         if (header.apiKey() == ApiKeys.METADATA) {
             return;
@@ -290,7 +333,8 @@ final class TrafficDecoder {
                 : Optional.ofNullable(connections.get(connection))
                         .map(known -> known.inFlight.get(frame.getInt(0)))
                         .map(inFlight -> inFlight.header);
-        return found.filter(header -> feed.awaits(header.apiKey().name, request))
+        return found.filter(header -> header.apiKey().isVersionSupported(header.apiVersion()))
+                .filter(header -> feed.awaits(header.apiKey().name, request))
                 .map(header -> {
                     if (request) {
                         return messages.decodeRequest(header, frame);
@@ -313,7 +357,8 @@ final class TrafficDecoder {
 
     private void unreadable(Connection connection, String reason) {
         connection.unreadable = Optional.of(reason);
-        gap(TraceGap.Kind.CONNECTION, connection.route.from(), connection.route.to(), reason);
+        TraceGap.Kind kind = connection.speaksKafka ? TraceGap.Kind.FRAME : TraceGap.Kind.CONNECTION;
+        gap(kind, connection.route.from(), connection.route.to(), reason);
     }
 
     private void metadataChange(CommittedMetadata.Change change, boolean initial) {

@@ -72,6 +72,7 @@ public final class ControllerObserver implements AutoCloseable {
     public synchronized void poll(RunJournal journal, Predicate<String> watchedTopics, ContractObserver contracts) {
         long asOfEvent = journal.nextIndex();
         Optional<Update> polled = follower.flatMap(MetadataLogFollower::poll);
+        follower.flatMap(MetadataLogFollower::failure).ifPresent(journal::lostEvidence);
         upToDate = polled.filter(Update::upToDate).isPresent();
         polled.ifPresent(update -> {
             events(update, asOfEvent, watchedTopics).forEach(reports -> journal.observed(Source.CONTROLLER, reports));

@@ -22,6 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,7 @@ public final class Observer implements AutoCloseable {
     /** Polling starts before the history is opened. */
     private volatile LongSupplier nextIndex = () -> 0;
 
+    private volatile Consumer<String> onFailure = problem -> {};
     private volatile long outdatedUntilEvent = -1;
 
     /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
@@ -95,6 +98,7 @@ public final class Observer implements AutoCloseable {
     /** Starts recording the merged view every {@link #INTERVAL}, even if it is empty. */
     public void recordMetadata(RunJournal journal) {
         nextIndex = journal::nextIndex;
+        onFailure = journal::lostEvidence;
         repeat(INTERVAL, () -> {
             Map<Integer, Response> fresh = fresh();
             journal.observed(
@@ -247,16 +251,27 @@ public final class Observer implements AutoCloseable {
 
     /** Runs a task periodically until this observer is closed. */
     public void repeat(Duration interval, Runnable task) {
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                // An uncaught exception would suppress all later executions.
-                LOG.warn("observer task failed", e);
-            }
-        };
+        Runnable guarded = guarded(task, problem -> onFailure.accept(problem));
         // close() cancels the task through the pool.
         var unused = threads.scheduleWithFixedDelay(guarded, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns a task that never throws, and reports a failure that its next execution does not make up for. */
+    static Runnable guarded(Runnable task, Consumer<String> onFailure) {
+        AtomicBoolean failing = new AtomicBoolean();
+        return () -> {
+            try {
+                task.run();
+                failing.set(false);
+            } catch (RuntimeException | Error e) {
+                // An uncaught exception would suppress all later executions.
+                LOG.warn("observer task failed", e);
+                if (failing.getAndSet(true)) {
+                    onFailure.accept(
+                            "an observer keeps failing with " + e.getClass().getSimpleName() + "; see sunder.log");
+                }
+            }
+        };
     }
 
     @Override

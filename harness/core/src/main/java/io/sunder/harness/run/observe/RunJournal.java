@@ -20,11 +20,13 @@ import io.sunder.workloads.client.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -40,6 +42,7 @@ public final class RunJournal implements AutoCloseable {
     private final Instant started;
     private final HistoryRecorder recorder;
     private final ObservedIncarnations incarnations = new ObservedIncarnations();
+    private final Set<String> losses = new HashSet<>();
     private boolean closed;
     private volatile Optional<RunException> aborted = Optional.empty();
 
@@ -83,7 +86,9 @@ public final class RunJournal implements AutoCloseable {
                 header.startedAt(started).identity(),
                 origin,
                 this::nextIndex,
-                checksum -> recorder.record(new NemesisEvent.TraceCompleted(checksum)));
+                checksum -> recorder.record(new NemesisEvent.TraceCompleted(checksum)),
+                console::note,
+                this::lostEvidence);
     }
 
     /** Returns the wall-clock time at the start of the run. */
@@ -176,6 +181,14 @@ public final class RunJournal implements AutoCloseable {
     /** Records why the run is incomplete, which makes the verdict unknown at best. */
     public void note(NoteKind kind, List<String> problems) {
         recorder.record(new NemesisEvent.Note(kind, problems));
+    }
+
+    /** Records and prints, once, that an observer has failed. */
+    synchronized void lostEvidence(String problem) {
+        if (!closed && losses.add(problem)) {
+            console.note(problem);
+            note(NoteKind.EVIDENCE_LOST, List.of(problem));
+        }
     }
 
     /** Ends the history with a note, because nothing that follows could be blamed on the cluster. */

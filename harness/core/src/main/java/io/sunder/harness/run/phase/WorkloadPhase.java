@@ -132,7 +132,7 @@ public final class WorkloadPhase {
         parts.afterHeal(active);
         boolean complete = end.readAll() && !run.stop().isRequested();
         parts.finalEvidence(active, complete);
-        noteGaps(end);
+        noteGaps(active.workload(), end);
     }
 
     private void startFaults(ActiveRun active, RunSignals signals) throws InterruptedException {
@@ -186,7 +186,11 @@ public final class WorkloadPhase {
     }
 
     /** Records why the history is incomplete, or has not tested its workload. */
-    private void noteGaps(RunEnd end) throws InterruptedException {
+    private void noteGaps(RunningWorkload workload, RunEnd end) throws InterruptedException {
+        // A client or a replica reader can also die after the time limit, when nothing monitors it any more.
+        workload.failure()
+                .filter(problem -> !run.stop().isRequested())
+                .ifPresent(problem -> journal.note(NoteKind.CLIENT, List.of("the workload failed: " + problem)));
         RunWorkload.untested(run.workloadScenario())
                 .ifPresent(problem -> journal.note(NoteKind.UNTESTED, List.of(problem)));
         listener.conclude().forEach(problem -> journal.note(NoteKind.CLIENT, List.of(problem)));

@@ -65,7 +65,8 @@ public final class RunHeader {
                 new Expectations(
                                 scenario.limits().minAcknowledged(),
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
-                        .with(progressLimits(scenario)),
+                        .with(progressLimits(scenario))
+                        .allowingLostEvidence(scenario.limits().allowLostEvidence()),
                 Optional.empty(),
                 Optional.of(provenance));
         return scenario.workload()

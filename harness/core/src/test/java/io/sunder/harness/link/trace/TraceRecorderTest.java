@@ -14,6 +14,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.Stall;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.ProtocolEvent;
+import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import java.io.DataInputStream;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -209,6 +211,49 @@ class TraceRecorderTest extends TracedLinks {
 
         finish();
         assertThat(summary.describe()).isEqualTo("no trace: the traffic is encrypted with TLS");
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void namesAnUnknownVersionAtOnceEvenIfTheRequestPrecedesTheTrace() throws IOException {
+        start(LinkMesh.embedded());
+        Wire follower = connect(FOLLOWER);
+        byte[] next = request(fetch(0, Map.of(0, 0)), 17);
+        short version = (short) (ApiKeys.FETCH.latestVersion() + 1);
+        ByteBuffer.wrap(next).putShort(Integer.BYTES + Short.BYTES, version);
+        follower.request(next);
+        begin(NO_LIMIT);
+        follower.respond(response(nothing(), 17));
+
+        await().until(() -> !losses.isEmpty());
+        assertThat(losses).singleElement().asString().contains("a response of Fetch version " + version);
+        connect(CLIENT).request(next);
+        finish();
+        assertThat(entries)
+                .extracting(entry -> ((TraceGap) entry).kind())
+                .containsExactly(TraceGap.Kind.FRAME, TraceGap.Kind.CONSUMER_FRAME);
+    }
+
+    @Test
+    void theStartOfAPostgresConnectionLosesNoEvidence() throws IOException {
+        withInstance = true;
+        Wire wire = record(INSTANCE);
+        String startup = "\0\3\0\0user\0postgres\0application_name\0" + "a".repeat(200);
+        wire.request(framed(StandardCharsets.US_ASCII.encode(startup)));
+        wire.request("password".getBytes(StandardCharsets.US_ASCII));
+
+        finish();
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void aConnectionThatBecomesUnreadableLosesEvidence() throws IOException {
+        Wire wire = record(CLIENT);
+        exchange(wire, fetch(0, Map.of(0, 0)), nothing());
+        wire.request(new byte[] {-1, -1, -1, -1});
+
+        finish();
+        assertThat(losses).singleElement().asString().contains("not made of Kafka frames");
     }
 
     @Test
@@ -223,6 +268,7 @@ class TraceRecorderTest extends TracedLinks {
         finish();
         assertThat(summary.status()).isEqualTo(TraceSummary.Status.TRUNCATED);
         assertThat(summary.reason()).contains("trace-limit-mb");
+        assertThat(losses).containsExactly(summary.earlyEnd().orElseThrow());
         assertThat(summary.omitted()).isPositive().isEqualTo(400 - entries.size());
         assertThat(entries.get(entries.size() - 1).sequence()).isEqualTo(entries.size() - 1);
     }
@@ -242,6 +288,10 @@ class TraceRecorderTest extends TracedLinks {
         connect(CLIENT).request(incomplete);
 
         await().until(recorder::hasFailed);
+        begin(NO_LIMIT);
+        assertThat(losses).singleElement().asString().contains("capture buffer");
+        finish();
+        assertThat(summary.status()).isEqualTo(TraceSummary.Status.TRUNCATED);
     }
 
     @Test
@@ -251,6 +301,7 @@ class TraceRecorderTest extends TracedLinks {
         record(CLIENT).request(produce());
 
         recording.close();
+        assertThat(losses).singleElement().asString().contains("cannot be created");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -61,6 +62,7 @@ abstract class TracedLinks {
     LinkMesh mesh;
     ServerSocket broker;
     final List<String> checksums = new ArrayList<>();
+    final List<String> losses = new CopyOnWriteArrayList<>();
     TraceRecorder recorder;
     TraceRecorder.Recording recording;
     TraceSummary summary;
@@ -119,7 +121,7 @@ abstract class TracedLinks {
         recording = recorder.begin(
                 directory.resolve("trace.jsonl"),
                 limitBytes,
-                new TraceRecorder.TracedHistory("a run", System.nanoTime(), events::get, checksums::add));
+                new TraceRecorder.TracedHistory("a run", System.nanoTime(), events::get, checksums::add, losses::add, losses::add));
     }
 
     Wire record(LinkId link) throws IOException {
