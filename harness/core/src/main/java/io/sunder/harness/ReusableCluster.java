@@ -139,6 +139,7 @@ public final class ReusableCluster implements AutoCloseable {
                     .recordOn(bed, topics, listener);
             return HistoryCheck.examine(directory.history());
         } finally {
+            stop.checked();
             directory.endLive();
             log.close();
         }

@@ -95,6 +95,7 @@ final class RunConclusion {
     }
 
     private void saveVerdict(Verdict verdict) {
+        run.stop().checked();
         RunDirectory.write(directory.verdict(), verdict.toPrettyJson() + "\n");
     }
 

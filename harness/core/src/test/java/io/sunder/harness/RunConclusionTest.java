@@ -6,6 +6,7 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.UncheckedRun;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -35,7 +36,12 @@ class RunConclusionTest {
         RunSettings settings = new RunSettings(scenario, "", folder, new LinkEngine.Embedded(), Duration.ofMinutes(1));
         List<RunResult> announced = new ArrayList<>();
 
-        RunResult result = new ScenarioRunner(settings, Console.silent(), new Interruption(), Clock.system())
+        Interruption stop = new Interruption();
+        stop.awaitingCheck(new UncheckedRun(run, () -> {}));
+        stop.request();
+        assertThat(run.verdict()).content().contains("provisional", "sunder check '" + run.history());
+
+        RunResult result = new ScenarioRunner(settings, Console.silent(), stop, Clock.system())
                 .conclusion(run)
                 .conclude(HistoryCheck.examine(run.history()), early -> {
                     assertThat(run.verdict()).exists();
@@ -45,5 +51,21 @@ class RunConclusionTest {
 
         assertThat(announced).containsExactly(result);
         assertThat(run.report()).exists();
+        stop.force();
+        assertThat(run.verdict()).content().contains("lost-write").doesNotContain("provisional");
+    }
+
+    @Test
+    void aForcedStopClosesTheFilesBeforeItKillsTheCluster(@TempDir Path folder) {
+        RunDirectory run = RunDirectory.of(folder);
+        List<String> steps = new ArrayList<>();
+        Interruption stop = new Interruption();
+        stop.onForce(() -> steps.add("kill"));
+        stop.awaitingCheck(new UncheckedRun(run, () -> steps.add("close")));
+
+        stop.force();
+
+        assertThat(steps).containsExactly("close", "kill");
+        assertThat(run.verdict()).content().contains("provisional");
     }
 }

@@ -29,6 +29,19 @@ public final class VerdictJson {
 
     private VerdictJson() {}
 
+    /** Returns the verdict of a run that was stopped before its check. It has none of the fields that need the history. */
+    public static String provisional(String reason) {
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("format", FORMAT)
+                .put("verdict", Verdict.Outcome.UNKNOWN.json())
+                .put("provisional", true)
+                .put("headline", reason);
+        node.putArray("unknown").add(reason);
+        node.putArray("unknown-kinds").add(UnknownReason.Kind.STOPPED_EARLY.json());
+        return node.toPrettyString();
+    }
+
     static ObjectNode write(Verdict verdict) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("format", FORMAT);

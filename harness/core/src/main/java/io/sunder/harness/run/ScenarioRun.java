@@ -23,11 +23,13 @@ import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.phase.TopicSetup;
 import io.sunder.harness.run.phase.WorkloadPhase;
 import io.sunder.harness.run.plan.ClusterTimeouts;
+import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunHeader;
 import io.sunder.harness.run.plan.RunProvenance;
 import io.sunder.harness.run.plan.TopicContracts;
+import io.sunder.harness.run.plan.UncheckedRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
@@ -69,6 +71,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         try {
             if (inWorker) {
                 SimulatedRun.record(run, written);
+                run.stop().awaitingCheck(new UncheckedRun(run.directory(), () -> {}));
             } else {
                 record(listener);
             }
@@ -133,7 +136,6 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
     }
 
     /** Creates any missing topics, opens the history, and runs the workload and the faults while the observers record. */
-    @SuppressWarnings("try") // the trace records by itself until it is closed
     private void recordHistory(
             TopicSetup setup, RunClients clients, ControllerObserver controller, RunListener listener)
             throws InterruptedException {
@@ -152,8 +154,9 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                         observer::respondedSince,
                         run.clock()::nanoTime,
                         journal::node);
-                TraceRecorder.Recording unusedTrace =
+                TraceRecorder.Recording trace =
                         bed.trace().begin(run.directory().trace(), traceBytes, journal.forTrace())) {
+            run.stop().awaitingCheck(new UncheckedRun(run.directory(), () -> closeEarly(trace, journal)));
             observer.repeat(NodeJournal.POLL_INTERVAL, nodes::poll);
             // External clients may create topics, whose elections decide whether a loss is legal.
             boolean allTopics =
@@ -171,6 +174,11 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
                 logs.unusableLogs().ifPresent(warning -> journal.note(NoteKind.WARNING, List.of(warning)));
             }
         }
+    }
+
+    private static void closeEarly(TraceRecorder.Recording trace, RunJournal journal) {
+        trace.close();
+        journal.abort(new RunException(Interruption.duringFinalRead(journal.elapsed())));
     }
 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */

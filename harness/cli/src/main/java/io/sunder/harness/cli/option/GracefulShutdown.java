@@ -65,8 +65,7 @@ public final class GracefulShutdown implements AutoCloseable {
         try {
             if (!done.await(starting ? STARTUP_ABORT_TIMEOUT_SECONDS : SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     && !awaitCleanUp()) {
-                runs.force();
-                single.ifPresent(stop -> forceStop(stop, starting));
+                forceStop(starting);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -97,14 +96,18 @@ public final class GracefulShutdown implements AutoCloseable {
                 || single.filter(Interruption::isCleanupRequired).isPresent();
     }
 
-    private static void forceStop(Interruption stop, boolean starting) {
+    private void forceStop(boolean starting) {
+        // The errors that follow from killing a cluster must not change the exit code.
+        int code = isCleanupRequired() ? ExitCode.HARNESS : exitCode.get();
+        if (!starting) {
+            System.err.println("sunder: graceful shutdown timed out");
+        }
         try {
-            stop.force();
+            runs.force();
+            single.ifPresent(Interruption::force);
         } finally {
-            if (!starting) {
-                System.err.println("sunder: graceful shutdown timed out");
-                Runtime.getRuntime().halt(ExitCode.HARNESS);
-            }
+            System.out.flush();
+            Runtime.getRuntime().halt(code);
         }
     }
 

@@ -80,7 +80,7 @@ public final class TraceRecorder implements AutoCloseable {
 
     /** The trace of one run. */
     public interface Recording extends AutoCloseable {
-        /** Completes the trace. */
+        /** Completes the trace. Idempotent. */
         @Override
         void close();
     }
@@ -267,6 +267,9 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     private synchronized void end(TraceOutput out, TracedHistory history) {
+        if (!output.equals(Optional.of(out))) {
+            return;
+        }
         nextEvent = () -> 0;
         poll();
         decoder.ifPresent(TrafficDecoder::end);

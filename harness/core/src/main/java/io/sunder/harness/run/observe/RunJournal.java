@@ -191,8 +191,11 @@ public final class RunJournal implements AutoCloseable {
         }
     }
 
-    /** Ends the history with a note, because nothing that follows could be blamed on the cluster. */
-    void abort(RunException reason) {
+    /** Ends the history with a note, because nothing that follows could be blamed on the cluster. Idempotent. */
+    public synchronized void abort(RunException reason) {
+        if (closed) {
+            return;
+        }
         aborted = Optional.of(reason);
         note(NoteKind.STOPPED, List.of(String.valueOf(reason.getMessage())));
         close();

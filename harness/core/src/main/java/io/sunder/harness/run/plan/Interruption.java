@@ -3,6 +3,7 @@ package io.sunder.harness.run.plan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -15,10 +16,25 @@ public final class Interruption {
     private volatile Runnable forceAction = () -> {};
     private volatile boolean starting;
     private volatile boolean cleanupRequired;
+    private Optional<UncheckedRun> unchecked = Optional.empty();
 
-    /** Requests that the run stop. */
-    public void request() {
+    /** Requests that the run stop. It gets a provisional verdict at once, because the JVM may be killed at any time. */
+    public synchronized void request() {
+        unchecked.ifPresent(UncheckedRun::saveProvisionalVerdict);
         requested.countDown();
+    }
+
+    /** Registers the current run until {@link #checked} is called. */
+    public synchronized void awaitingCheck(UncheckedRun run) {
+        unchecked = Optional.of(run);
+        if (isRequested()) {
+            run.saveProvisionalVerdict();
+        }
+    }
+
+    /** Reports that the run has its verdict. Call this before saving it, so that no provisional one replaces it. */
+    public synchronized void checked() {
+        unchecked = Optional.empty();
     }
 
     /** Returns whether a stop was requested. */
@@ -51,8 +67,13 @@ public final class Interruption {
         return cleanupRequired;
     }
 
-    /** Kills the cluster immediately. */
+    /** Kills the cluster. An unchecked run closes its files first, so that they do not blame the cluster for that. */
     public void force() {
+        synchronized (this) {
+            unchecked.ifPresent(UncheckedRun::saveProvisionalVerdict);
+            unchecked.ifPresent(UncheckedRun::abandon);
+            unchecked = Optional.empty();
+        }
         forceAction.run();
     }
 
