@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -296,5 +297,47 @@ class GroupCheckersTest extends HistoryCases {
         """;
         expectOutcome(Outcome.VALID, history.formatted("1=11"));
         expectOutcome(Outcome.INVALID, history.formatted("0=10"));
+    }
+
+    @Test
+    void anAcknowledgementProvesThatASkippedRecordExisted() {
+        String member = SENT + "2: subscribe t\n2: rebalanced a=0\n2: read a 0=10\n";
+        String jump = member + "2: read a 2=12 3=13\n";
+        expectViolations(1, AnomalyKind.GROUP_SKIP, jump);
+        expectViolations(1, AnomalyKind.GROUP_SKIP, member + "2: commits a=1\n2: committed a=4\n");
+
+        expectViolations(0, AnomalyKind.GROUP_SKIP, jump.replace("1: send a 11 @ 1", "5: send a 11\n5: info"));
+        expectViolations(0, AnomalyKind.GROUP_SKIP, "header retention=limited\n" + jump);
+    }
+
+    @Test
+    void transactionsMustNotSkipAnAcknowledgedRecord() {
+        String jump = SENT + """
+                2: subscribe t
+                2: rebalanced a=0
+                2: whole poll a 0=10 consumed a=0..1
+                2: whole poll a 2=12 consumed a=2..3
+                2: whole poll a 3=13 consumed a=3..4
+                """;
+        expectViolations(1, AnomalyKind.LOST_PROCESSING, jump);
+        expectViolations(1, AnomalyKind.GROUP_SKIP, jump.replace("2..3", "1..3"));
+
+        expect("valid", jump.replace("1: send a 11 @ 1", "5: begin a 11\n5: abort a 11 @ 1"));
+    }
+
+    @Test
+    void aGroupWhosePositionWasDeletedMayResetToTheEnd() {
+        String deleted = HistoryFragments.fault("delete-records", "f", "a effects record-deletion=a<2");
+        String member = SENT + "2: subscribe t\n2: rebalanced a=0\n%s\n" + deleted + "1: send a 14 @ 4\n%s\n";
+        String polls = member.formatted("2: read a 0=10", "2: read a 4=14");
+        String transactions =
+                member.formatted("2: whole poll a 0=10 consumed a=0..1", "2: whole poll a 4=14 consumed a=4..5");
+        expectViolations(0, AnomalyKind.GROUP_SKIP, polls);
+        expectViolations(0, AnomalyKind.LOST_PROCESSING, transactions);
+
+        expectViolations(1, AnomalyKind.GROUP_SKIP, polls.replace("a<2", "a<1"));
+        expectViolations(1, AnomalyKind.GROUP_SKIP, polls.replace("read a 4=14", "read a 3=13 4=14"));
+        expectViolations(1, AnomalyKind.GROUP_SKIP, "header resets-to-earliest=true\n" + polls);
+        expectViolations(1, AnomalyKind.LOST_PROCESSING, "header resets-to-earliest=true\n" + transactions);
     }
 }

@@ -76,7 +76,7 @@ final class CoordinatorState {
 
     private boolean isUnreceived(int row, HighFetch fetch) {
         long offset = partition.records().offset(row);
-        return partition.isConsistent(row)
+        return partition.isDeliverable(row)
                 && (offset >= fetch.receivedEnd() || !progress.received().has(offset))
                 && !found.reportedRecords().skipped(progress, offset)
                 && !Processing.skipped(partition.transactions(), progress, offset);

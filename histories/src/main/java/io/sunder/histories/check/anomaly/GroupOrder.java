@@ -271,7 +271,7 @@ public final class GroupOrder {
                     found.addAnomaly(
                             AnomalyKind.GROUP_SKIP,
                             skipped.ruling(),
-                            () -> found.evidence(records.offset(row), row, text, records.firstRead(row), move.event()));
+                            () -> found.evidence(records.offset(row), row, text, partition.existedEvent(row), move.event()));
                 });
     }
 
@@ -288,7 +288,7 @@ public final class GroupOrder {
                         .retention(from, move.event())
                         .or(() -> partition.rules().commits().loss(writtenEvent, positionEvent, move.event()))
                         .or(() -> partition.rules().commits().expiry(positionEvent, move.event()))
-                : Ruling.FORBIDDEN;
+                : partition.resetToEnd(from, move.to(), move.offsetFetchAfter(), move.event());
         Optional<PartitionCheck.RuledRecord> strictest = partition.strictest(
                 from,
                 move.to(),
@@ -318,7 +318,7 @@ public final class GroupOrder {
                 kind,
                 strictest.get().ruling(),
                 () -> found.evidence(
-                                records.offset(row), row, text, positionEvent, records.firstRead(row), move.event())
+                                records.offset(row), row, text, positionEvent, partition.existedEvent(row), move.event())
                         .withContext(positionEvent, move.event()));
     }
 
@@ -335,18 +335,17 @@ public final class GroupOrder {
     }
 
     private boolean isCandidate(int row, boolean received) {
-        return partition.isConsistent(row) && progress.received().has(records.offset(row)) == received;
+        return partition.isDeliverable(row) && progress.received().has(records.offset(row)) == received;
     }
 
     /**
      * Returns whether the member's start offset may have been the log end offset, as with a reset to the latest offset.
      */
     private boolean mayBeLogEnd(Move move) {
-        int row = partition.firstSeenAtOrBeyond(move.to());
-        return row == Records.NONE || partition.seenEvent(row) >= move.offsetFetchAfter();
+        return partition.mayBeLogEnd(move.to(), move.offsetFetchAfter());
     }
 
-    /** Returns the first consistent record in an offset range that some member received, or that none received. */
+    /** Returns the first deliverable record in an offset range that some member received, or that none received. */
     private int first(long from, long to, boolean received) {
         return records.firstBetween(from, to, row -> isCandidate(row, received));
     }

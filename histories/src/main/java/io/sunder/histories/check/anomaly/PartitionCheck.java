@@ -224,6 +224,24 @@ public final class PartitionCheck {
         return records().wasRead(row) && !records().failed(row) && !hasViolation(row);
     }
 
+    /**
+     * Returns whether a group must not pass a record without receiving it. The acknowledgement proves that the record
+     * existed, so no other consumer need have read it, unless it is already reported as missing from the log.
+     */
+    boolean isDeliverable(int row) {
+        return isConsistent(row)
+                || (records().isAcknowledgedOccurrence(row)
+                        && !records().failed(row)
+                        && !reportedRecords.missing(row)
+                        && !hasViolation(row)
+                        && !timeline().mayHaveBeenRecreated(records().invoked(row), EventIndex.NEVER));
+    }
+
+    /** Returns the index of a record's first read or, without one, of its acknowledgement. */
+    long existedEvent(int row) {
+        return records().wasRead(row) ? records().firstRead(row) : records().completed(row);
+    }
+
     /** Returns what a gap shows about the offsets inside it. */
     Absence absence(int gap) {
         return Absence.inGap(history(), index().gaps(), gap);
@@ -324,6 +342,25 @@ public final class PartitionCheck {
                         || mayBeLogStart(step.offset(), Absence.by(step.detectedEvent()))
                 ? lostPosition
                 : Ruling.FORBIDDEN;
+    }
+
+    /**
+     * Rules on a group that went to the end of the log because its position had been deleted.
+     *
+     * @param afterEvent index of an event that preceded the reset
+     */
+    Ruling resetToEnd(long position, long toOffset, long afterEvent, long detectedEvent) {
+        return Ruling.permittedIf(
+                !contract().resetsToEarliest()
+                        && rules.cleanup().retention(position, detectedEvent).isPermitted()
+                        && mayBeLogEnd(toOffset, afterEvent),
+                "auto.offset.reset=latest: the group's position may have been deleted");
+    }
+
+    /** Returns whether the log may have ended at an offset after an event. */
+    boolean mayBeLogEnd(long offset, long afterEvent) {
+        int row = firstSeenAtOrBeyond(offset);
+        return row == Records.NONE || seenEvent(row) >= afterEvent;
     }
 
     /** Returns whether every record below an offset may have been deleted when a reader missed it. */

@@ -12,6 +12,8 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -78,12 +80,15 @@ public final class Processing {
         return before && after;
     }
 
-    /** Returns whether committed transactions declared ranges both before and after an offset as consumed. */
+    /** Returns whether committed transactions declared ranges both before and after an offset, but none with it. */
     static boolean skipped(Transactions transactions, GroupProgress progress, long offset) {
         boolean before = false;
         boolean following = false;
         for (Consumption consumption : progress.consumptions()) {
             boolean declared = consumption.declared() && transactions.committed(consumption.transaction());
+            if (declared && consumption.from() <= offset && offset < consumption.to()) {
+                return false;
+            }
             before |= declared && consumption.to() <= offset;
             following |= declared && consumption.from() > offset;
         }
@@ -215,29 +220,30 @@ public final class Processing {
         List<Consumption> uncertain = sorted(partition, progress, Outcome.UNKNOWN);
         List<Consumption> committed = sorted(partition, progress, Outcome.COMMITTED);
         long reached = committed.isEmpty() ? Event.UNKNOWN_OFFSET : start(partition, progress, committed.get(0));
+        long reachedAfterEvent = EventIndex.NONE;
         for (Consumption consumption : committed) {
             if (consumption.declared()) {
                 if (reached != Event.UNKNOWN_OFFSET && consumption.from() > reached) {
                     long position = reached;
+                    long afterEvent = reachedAfterEvent;
                     long detectedEvent = history.transactions().completed(consumption.transaction());
+                    Ruling reset = partition
+                            .positions()
+                            .ofPosition(position, detectedEvent, detectedEvent)
+                            .or(() -> partition.resetToEnd(position, consumption.from(), afterEvent, detectedEvent));
                     partition
                             .strictest(
                                     position,
                                     consumption.from(),
-                                    r -> partition.isConsistent(r)
+                                    r -> partition.isDeliverable(r)
                                             && records.offset(r) >= progress.maxNonTransactionalCommit()
                                             && !partition.reportedRecords().skipped(progress, records.offset(r))
                                             && !consumedBy(uncertain, records.offset(r)),
-                                    r -> partition.skip(
-                                            r,
-                                            () -> partition
-                                                    .positions()
-                                                    .ofPosition(position, detectedEvent, detectedEvent),
-                                            consumption.from(),
-                                            Absence.by(detectedEvent)))
+                                    r -> partition.skip(r, () -> reset, consumption.from(), Absence.by(detectedEvent)))
                             .ifPresent(record -> lost(found, progress, consumption, record));
                 }
                 reached = Math.max(reached, consumption.to());
+                reachedAfterEvent = history.transactions().invoked(consumption.transaction());
             }
         }
     }
@@ -270,7 +276,6 @@ public final class Processing {
         int row = record.row();
         PartitionCheck partition = found.partition();
         long detectedEvent = history.transactions().completed(following.transaction());
-        long read = partition.records().firstRead(row);
 
         found.addAnomaly(
                 AnomalyKind.LOST_PROCESSING,
@@ -284,7 +289,7 @@ public final class Processing {
                                 + "), but no committed transaction consumed value "
                                 + partition.value(row) + " at offset "
                                 + partition.records().offset(row),
-                        read,
+                        partition.existedEvent(row),
                         detectedEvent));
     }
 }
