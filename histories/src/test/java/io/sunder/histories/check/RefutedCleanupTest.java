@@ -281,8 +281,8 @@ class RefutedCleanupTest extends HistoryCases {
     void everyReplicaMustBeEntitledToEmptyItsLog() {
         String history = "header retention-ms=%d\n" + SENDS + "@2s\n" + finalRead(ALL) + replica(3, 3, "");
         expect("valid", history.formatted(1000));
-        expect("invalid committed-truncation/violation*1", history.formatted(9000));
-        expect("valid", history.formatted(9000).replace("start=3 hw=3", "start=2 hw=3 2=12"));
+        expect("invalid committed-truncation/violation*1 incomplete-isr-member/violation*1", history.formatted(9000));
+        expect("valid", history.formatted(9000).replace("start=3 hw=3", "log-start=0 start=2 hw=3 2=12"));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the replica checkers: the smallest bad histories, near misses, and the cases that a contract allows. */
@@ -301,5 +303,29 @@ class ReplicaChecksTest extends HistoryCases {
                         "valid",
                         "observer: a 2 epoch=5 isr=2\nobserver: a 3 epoch=6 isr=3\n" + SENT
                                 + "observer: a 2 epoch=5 isr=2\n"));
+    }
+
+    @Test
+    void anIsrMemberMustBeEntitledToItsLogStartOffset() {
+        String deleted = """
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                1: send a 12 @ 2
+                """ + HistoryFragments.fault("delete-records", "f", "a effects record-deletion=a<1");
+        String tail = "5: replica 3 a start=2 hw=3 2=12\ncontroller: a 1 epoch=0 isr=1,2,3\n";
+        String full = "5: replica 3 a start=1 hw=3 1=11 2=12\n";
+        AnomalyKind kind = AnomalyKind.INCOMPLETE_ISR_MEMBER;
+        expectViolations(1, kind, deleted + tail);
+        expectViolations(1, kind, deleted + full + tail.replace("hw=", "log-start=2 hw="));
+        expectViolations(1, kind, "header retention-ms=60000\n" + deleted + tail);
+
+        expectViolations(0, kind, "header retention-ms=60000\n" + deleted + "@70s\n" + tail);
+        expectViolations(0, kind, deleted.replace("a<1", "a<2") + tail);
+        expectViolations(0, kind, (deleted + tail).replace("1,2,3", "1,2"));
+        expectViolations(0, kind, deleted + HistoryFragments.fault("wipe", "w", "3") + tail);
+        expectViolations(0, kind, deleted + tail.replace("hw=", "log-start=1 hw="));
+        expectViolations(0, kind, deleted + full + tail);
+        expectViolations(0, kind, deleted + tail + full);
     }
 }

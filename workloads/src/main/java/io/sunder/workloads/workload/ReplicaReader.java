@@ -192,7 +192,7 @@ final class ReplicaReader implements Runnable {
         if (start < first) {
             return Optional.of(records.name(index) + " has not reached the run's first offset");
         }
-        read.log(records.name(index), start, highWatermark);
+        read.logFrom(records.name(index), response.start(), start, highWatermark);
         records(index, response, start, highWatermark, read);
         starts[index] = response.start();
         highWatermarks[index] = highWatermark;

@@ -142,7 +142,7 @@ class ReplicaReaderTest {
         reader.readIncrement();
         assertEquals(800, log.asked.get(0));
         String line = run.lines().get(3);
-        assertTrue(line.contains("\"start\":800,\"hw\":1001") && line.contains("[[800,900],"), line);
+        assertTrue(line.contains("\"start\":800,\"hw\":1001,\"log-start\":0") && line.contains("[[800,900],"), line);
         assertTrue(!line.contains("epochs"), line);
     }
 
@@ -192,7 +192,7 @@ class ReplicaReaderTest {
         log.start = 995;
         reader.readFully();
         assertTrue(
-                run.lines().get(3).contains("\"start\":990,\"hw\":1000,"),
+                run.lines().get(3).contains("\"start\":990,\"hw\":1000,\"log-start\":990,"),
                 run.lines().get(3));
         assertTrue(
                 run.lines().get(5).contains("\"start\":995,\"hw\":1000,"),

@@ -3,8 +3,10 @@ package io.sunder.histories.check.anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LogEnd;
+import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -14,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Detects {@code incomplete-isr-member}: a replica's log ends before a committed record while the replica is in the ISR. A
- * record is committed only once all in-sync replicas have it, and any of them can be elected. There is one finding per
- * replica and log end offset.
+ * Detects {@code incomplete-isr-member}: a replica's log ends before a committed record, or starts after one that it was
+ * not entitled to delete, while the replica is in the ISR. A record is committed only once all in-sync replicas have
+ * it, and any of them can be elected. There is one finding per replica and log end offset, and one for its log start.
  */
 public final class IsrMembers {
     private IsrMembers() {}
@@ -40,6 +42,47 @@ public final class IsrMembers {
                                 isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
                         .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
                         .ifPresent(commitment -> report(found, log, commitment)));
+        partition.index().replicas().logs().stream()
+                .filter(log -> log.batches().isEmpty()) // a dump may omit the first segments
+                .forEach(log -> checkLogStart(found, log.replica()));
+    }
+
+    /** Judges each record at the first read that shows the replica in the ISR without it. */
+    private static void checkLogStart(PartitionFindings found, int replica) {
+        PartitionCheck partition = found.partition();
+        List<ReplicaOffsets> reads = partition.index().replicas().readsAfter(replica, EventIndex.NONE);
+        long checkedOffset = 0;
+        for (int i = 0; i < reads.size(); i++) {
+            ReplicaOffsets read = reads.get(i);
+            long logStart = ReplicaOffsets.logStart(reads, i);
+            if (logStart > checkedOffset
+                    && partition.timeline().wasInIsr(replica, read.requestEvent(), read.event())
+                    && !partition.timeline().mayBeRecovering(replica, read.requestEvent(), read.event())) {
+                int row = partition
+                        .records()
+                        .firstBetween(checkedOffset, logStart, lacked -> partition.mustRetain(lacked, replica, read));
+                if (row != Records.NONE) {
+                    reportLogStart(found, replica, logStart, row, read.event());
+                    return;
+                }
+                checkedOffset = logStart;
+            }
+        }
+    }
+
+    private static void reportLogStart(PartitionFindings found, int replica, long logStart, int row, long readEvent) {
+        PartitionCheck partition = found.partition();
+        long offset = partition.records().offset(row);
+        long committedEvent = partition.evidence().committedEvent(row);
+        String text = "replica " + replica + " of " + partition.name() + " was in the ISR with log start offset "
+                + logStart + " (" + partition.at(readEvent) + "), although nothing entitled it to remove value "
+                + partition.value(row) + ", which was committed at offset " + offset + " ("
+                + partition.at(committedEvent) + ")";
+        found.addAnomaly(
+                AnomalyKind.INCOMPLETE_ISR_MEMBER,
+                Ruling.FORBIDDEN,
+                () -> found.evidence(offset, row, text, committedEvent, readEvent)
+                        .upTo(logStart - 1));
     }
 
     /**

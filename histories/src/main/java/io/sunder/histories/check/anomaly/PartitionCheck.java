@@ -9,6 +9,7 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.index.ReplicaOffsets;
 import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
@@ -32,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
@@ -275,6 +277,25 @@ public final class PartitionCheck {
         return !rules.cleanup()
                 .deletion(row, Absence.onReplica(replica, requestEvent, readEvent))
                 .isForbidden();
+    }
+
+    /**
+     * Returns whether nothing entitled a replica to move its log start offset past a committed record before a read. A
+     * record that has a finding of its own does not count.
+     */
+    public boolean mustRetain(int row, int replica, ReplicaOffsets read) {
+        long offset = records().offset(row);
+        Absence absence = new Absence(OptionalInt.of(replica), read.requestEvent(), read.event(), false);
+        return records().sent(row)
+                && evidence.committedEvent(row) != EventIndex.NEVER
+                && !hasViolation(row)
+                && !reportedRecords.lost(row)
+                && !timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event())
+                && rules.cleanup()
+                        .deletion(row, absence)
+                        .or(() -> losses().ofRecordAt(offset))
+                        .or(() -> replicaLosses().ofOutdatedReplica(replica, offset, read.requestEvent(), read.event()))
+                        .isForbidden();
     }
 
     /** Calls the consumer with each row inside a gap. */

@@ -4,12 +4,14 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.ReplicaLogs;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** The offsets at which one read of a replica found records. They are stored as ranges, so most reads need two numbers. */
 public final class ReplicaOffsets {
     private final long requestEvent;
     private final long event;
+    private final long logStart;
     private final long start;
     private final long highWatermark;
     /** The first offset and the exclusive end of each range, ascending. */
@@ -19,6 +21,7 @@ public final class ReplicaOffsets {
         ReplicaLogs read = response.replicaLogs();
         this.requestEvent = requestEvent;
         this.event = response.index();
+        this.logStart = read.logStart(log);
         this.start = read.start(log);
         this.highWatermark = read.highWatermark(log);
         LongArrayList found = new LongArrayList(2);
@@ -47,6 +50,21 @@ public final class ReplicaOffsets {
     /** Returns the offset at which the read began. The log started at or below it. */
     public long start() {
         return start;
+    }
+
+    /**
+     * Returns an offset below which a replica had no records at one of its reads, or 0. Without a recorded log start
+     * offset, that is the start of the read, unless the reader may have chosen it: the read continues the previous one,
+     * or a later one begins lower.
+     */
+    public static long logStart(List<ReplicaOffsets> reads, int position) {
+        ReplicaOffsets read = reads.get(position);
+        if (read.logStart != Event.UNKNOWN_OFFSET || read.start == 0) {
+            return Math.max(0, read.logStart);
+        }
+        boolean partial = (position > 0 && read.start <= reads.get(position - 1).highWatermark)
+                || reads.subList(position, reads.size()).stream().anyMatch(later -> later.start < read.start);
+        return partial ? 0 : read.start;
     }
 
     /** Returns whether the read found a record at an offset. */

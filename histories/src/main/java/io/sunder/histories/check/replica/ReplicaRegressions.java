@@ -10,7 +10,6 @@ import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.index.ReplicaOffsets;
-import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EpochFork;
@@ -109,29 +108,11 @@ public final class ReplicaRegressions {
     private static Optional<AnomalyEvidence> emptiedTooEarly(
             PartitionFindings found, int replica, ReplicaOffsets read) {
         PartitionCheck partition = found.partition();
-        Absence absence = new Absence(OptionalInt.of(replica), read.requestEvent(), read.event(), false);
         return partition
                 .records()
                 .rowsBelow(read.start())
                 .intStream()
-                .filter(row ->
-                        partition.records().sent(row) && partition.evidence().committedEvent(row) != EventIndex.NEVER)
-                .filter(row -> !partition.hasViolation(row)
-                        && !partition.reportedRecords().lost(row))
-                .filter(row -> !partition.timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event()))
-                .filter(row -> partition
-                        .rules()
-                        .cleanup()
-                        .deletion(row, absence)
-                        .or(() -> partition
-                                .losses()
-                                .ofRecordAt(partition.records().offset(row)))
-                        .or(() -> partition
-                                .rules()
-                                .replicaLosses()
-                                .ofOutdatedReplica(
-                                        replica, partition.records().offset(row), read.requestEvent(), read.event()))
-                        .isForbidden())
+                .filter(row -> partition.mustRetain(row, replica, read))
                 .mapToObj(row -> found.evidence(
                         partition.records().offset(row),
                         row,

@@ -292,6 +292,7 @@ public final class HistoryPacker implements Rows.Handler {
                 }
                 outline.put(batch.type().ordinal());
             }
+            outline.put(logs.logStart(log));
             outline.put(logs.start(log));
             outline.put(logs.end(log));
             outline.put(logs.hasEnd(log) ? 1 : 0);

@@ -20,6 +20,7 @@ public final class ReplicaLogs {
     private int logs;
     private int[] partitions = {};
     private long[] starts = {};
+    private long[] logStarts = {};
     private long[] ends = {};
     private boolean[] hasEnds = {};
     private long[] highWatermarks = {};
@@ -67,11 +68,12 @@ public final class ReplicaLogs {
     }
 
     /** Ends a log with the records, epochs, transactional entries and batches added since the previous log. */
-    void endLog(int partition, long start, long end, boolean hasEnd, long highWatermark, int records) {
+    void endLog(int partition, long logStart, long start, long end, boolean hasEnd, long highWatermark, int records) {
         if (logs == partitions.length) {
             int capacity = 2 * logs + 4;
             partitions = Arrays.copyOf(partitions, capacity);
             starts = Arrays.copyOf(starts, capacity);
+            logStarts = Arrays.copyOf(logStarts, capacity);
             ends = Arrays.copyOf(ends, capacity);
             hasEnds = Arrays.copyOf(hasEnds, capacity);
             highWatermarks = Arrays.copyOf(highWatermarks, capacity);
@@ -80,6 +82,7 @@ public final class ReplicaLogs {
         }
         partitions[logs] = partition;
         starts[logs] = start;
+        logStarts[logs] = Math.min(logStart, start);
         ends[logs] = end;
         hasEnds[logs] = hasEnd;
         highWatermarks[logs] = highWatermark;
@@ -104,7 +107,12 @@ public final class ReplicaLogs {
         return partitions[log];
     }
 
-    /** Returns the first offset that was read, which is the log start offset. */
+    /** Returns the log start offset, or {@link Event#UNKNOWN_OFFSET} if it was not recorded. */
+    public long logStart(int log) {
+        return logStarts[log];
+    }
+
+    /** Returns the first offset that was read. */
     public long start(int log) {
         return starts[log];
     }
@@ -214,6 +222,7 @@ public final class ReplicaLogs {
 
         private void log(JsonParser parser, int partition, Event event) {
             Tokens.expect(parser, JsonToken.START_OBJECT, "a log with start, hw and records");
+            long logStart = Event.UNKNOWN_OFFSET;
             long start = Event.UNKNOWN_OFFSET;
             long highWatermark = Event.UNKNOWN_OFFSET;
             long end = Event.UNKNOWN_OFFSET;
@@ -222,6 +231,7 @@ public final class ReplicaLogs {
                 parser.nextToken();
                 switch (name) {
                     case "start" -> start = Tokens.nonNegative(parser, "start");
+                    case "log-start" -> logStart = Tokens.nonNegative(parser, "log-start");
                     case "hw" -> highWatermark = Tokens.nonNegative(parser, "hw");
                     case "end" -> end = Tokens.nonNegative(parser, "end");
                     case "records" -> records(parser, event, first);
@@ -236,7 +246,8 @@ public final class ReplicaLogs {
             }
             long last = event.records() == first ? start : event.recordOffset(event.records() - 1) + 1;
             long covered = Math.max(last, end < 0 ? highWatermark : end);
-            event.logs.endLog(partition, start, covered, end >= 0, Math.min(highWatermark, covered), event.records());
+            event.logs.endLog(
+                    partition, logStart, start, covered, end >= 0, Math.min(highWatermark, covered), event.records());
         }
 
         private void records(JsonParser parser, Event event, int first) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 public final class ReplicaLogRead {
     private record Log(
             String partition,
+            long logStart,
             long start,
             long highWatermark,
             long end,
@@ -41,8 +42,18 @@ public final class ReplicaLogRead {
 
     /** Starts the log of a partition, with its start offset, high watermark and log end offset. */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
+        return add(partition, Event.UNKNOWN_OFFSET, start, highWatermark, end);
+    }
+
+    /** Starts a read from the offset {@code start} of a log whose log start offset is {@code logStart}. */
+    public ReplicaLogRead logFrom(String partition, long logStart, long start, long highWatermark) {
+        return add(partition, logStart, start, highWatermark, Event.UNKNOWN_OFFSET);
+    }
+
+    private ReplicaLogRead add(String partition, long logStart, long start, long highWatermark, long end) {
         logs.add(new Log(
                 Objects.requireNonNull(partition),
+                logStart,
                 start,
                 highWatermark,
                 end,
@@ -107,6 +118,9 @@ public final class ReplicaLogRead {
             line.put(',').put(encoded.apply(log.partition)).put(':');
             line.put('{').putString("start").put(':').put(log.start);
             line.put(',').putString("hw").put(':').put(log.highWatermark);
+            if (log.start > 0 && log.logStart != Event.UNKNOWN_OFFSET) {
+                line.put(',').putString("log-start").put(':').put(log.logStart);
+            }
             if (log.end != Event.UNKNOWN_OFFSET) {
                 line.put(',').putString("end").put(':').put(log.end);
             }
