@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class DataDirectory {
     static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
     static final String START_OFFSETS = "log-start-offset-checkpoint";
-    static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
+    private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final String META_PROPERTIES = "meta.properties";
     private static final String METADATA = "__cluster_metadata-0";
     private static final Pattern PARTITION = Pattern.compile("[a-zA-Z0-9._-]+-\\d+(\\.\\p{XDigit}+-future)?");
@@ -84,7 +84,7 @@ public final class DataDirectory {
     public List<Loss> loseUnflushed() throws IOException {
         List<Loss> losses = new ArrayList<>();
         for (Path logDir : logDirs()) {
-            Files.deleteIfExists(logDir.resolve(CLEAN_SHUTDOWN));
+            revokeCleanShutdown(logDir);
             Map<String, Long> recoveryPoints = offsets(logDir.resolve(RECOVERY_POINTS));
             Map<String, Long> startOffsets = offsets(logDir.resolve(START_OFFSETS));
             for (Path partition : partitions(logDir)) {
@@ -108,7 +108,7 @@ public final class DataDirectory {
             String partitionName, CorruptFault.How how, CorruptFault.Where where, RandomGenerator random)
             throws IOException {
         for (Path logDir : logDirs()) {
-            Files.deleteIfExists(logDir.resolve(CLEAN_SHUTDOWN));
+            revokeCleanShutdown(logDir);
             Path partition = logDir.resolve(partitionName);
             if (Files.isDirectory(partition)) {
                 long recoveryPoint = offsets(logDir.resolve(RECOVERY_POINTS)).getOrDefault(partitionName, 0L);
@@ -116,6 +116,26 @@ public final class DataDirectory {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Deletes the marker of a clean shutdown, which damage to the files would falsify. A broker rightly has one if it
+     * was killed before it loaded its logs. But a clean shutdown leaves no record beyond a recovery point. With such a
+     * record, the broker has wrongly kept the marker while it ran, and a fault must not repair that.
+     */
+    static void revokeCleanShutdown(Path logDir) throws IOException {
+        Path marker = logDir.resolve(CLEAN_SHUTDOWN);
+        if (!Files.exists(marker)) {
+            return;
+        }
+        Map<String, Long> recoveryPoints = offsets(logDir.resolve(RECOVERY_POINTS));
+        for (Path partition : partitions(logDir)) {
+            Long recoveryPoint = recoveryPoints.get(name(partition));
+            if (recoveryPoint != null && new UnflushedTail(partition, recoveryPoint).exists()) {
+                return;
+            }
+        }
+        Files.delete(marker);
     }
 
     /** Returns the subdirectories that are formatted as log directories, or else the data directory itself. */

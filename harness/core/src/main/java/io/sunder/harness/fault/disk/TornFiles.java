@@ -41,7 +41,7 @@ final class TornFiles {
     /** Damages all files of a type, and returns a description of each. */
     List<String> tear(FileType type) throws IOException {
         for (Path logDir : new DataDirectory(data).logDirs()) {
-            Files.deleteIfExists(logDir.resolve(DataDirectory.CLEAN_SHUTDOWN));
+            DataDirectory.revokeCleanShutdown(logDir);
             for (FileType each : FileType.values()) {
                 if (type == each || type == FileType.ALL) {
                     tear(each, logDir);

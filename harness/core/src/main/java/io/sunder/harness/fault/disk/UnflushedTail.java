@@ -31,6 +31,19 @@ final class UnflushedTail {
         this.flushedOffset = flushedOffset;
     }
 
+    /** Returns whether the last segment has a record of the tail. */
+    boolean exists() throws IOException {
+        List<Long> baseOffsets = segments.baseOffsets();
+        if (baseOffsets.isEmpty()) {
+            return false;
+        }
+        try (FileRecords log = open(baseOffsets.get(baseOffsets.size() - 1))) {
+            return log.lastBatch()
+                    .filter(batch -> batch.lastOffset() >= flushedOffset)
+                    .isPresent();
+        }
+    }
+
     /** Removes the tail. Returns empty if it contains no data. */
     Optional<DataDirectory.Loss> cut() throws IOException {
         List<Long> baseOffsets = segments.baseOffsets();

@@ -24,6 +24,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Logs are drawn as segments of batches: {@code segment(0, 3, 2)} holds offsets 0-2 and 3-4. */
 class DataDirectoryTest {
@@ -278,5 +280,27 @@ class DataDirectoryTest {
         assertTrue(losses.get(0).bytes() > 0);
         assertEquals(new Loss("t-1", 31, 0, 0), losses.get(1));
         assertEquals(List.of(), DataDirectory.list(data));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "4, false"})
+    void aFaultLeavesTheCleanShutdownMarkerOnlyIfTheBrokerHasAppendedSince(int recoveryPoint, boolean left)
+            throws IOException {
+        segment("t-0", 0, 3, 1);
+        recoveryPoints("t 0 " + recoveryPoint);
+        Path marker = data.resolve(".kafka_cleanshutdown");
+        SplittableRandom random = new SplittableRandom(1);
+
+        Files.writeString(marker, "");
+        new DataDirectory(data).corrupt("t-0", CorruptFault.How.FLIP, CorruptFault.Where.INDEX, random);
+        assertEquals(left, Files.exists(marker), "corrupt");
+
+        Files.writeString(marker, "");
+        new TornFiles(data, random).tear(FileType.INDEXES);
+        assertEquals(left, Files.exists(marker), "tear-files");
+
+        Files.writeString(marker, "");
+        new DataDirectory(data).loseUnflushed();
+        assertEquals(left, Files.exists(marker), "lose-unflushed");
     }
 }
