@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stalls after the last heal, hanging transactions, and runs that tested nothing. */
 class ProgressTest {
@@ -374,5 +376,55 @@ class ProgressTest {
         assertEquals(
                 "no-successful-poll stalled unread-records",
                 check(stall.replace("@30s", fenced).replaceAll("8: read.*\\n", "")));
+    }
+
+    /** Checks 20 rounds with a send and a request. The last request completes as {@code last}, and the others as {@code usual}. */
+    private String checkRequests(String request, String usual, String last) throws Exception {
+        String round = """
+                'time':#0000000000,'process':1,'type':'invoke','f':'send','value':[['send','a',#]]
+                'process':1,'type':'ok','f':'send','value':[['send','a',[#,#]]]
+                'process':8,'type':'invoke','f':'poll','value':[['poll']]
+                'process':8,'type':'ok','f':'poll','value':[['poll',{'a':[[#,#]]}]]
+                'process':10#,'type':'invoke',%s
+                'process':10#,%s
+                """;
+        return check(
+                START + FAULT,
+                IntStream.rangeClosed(1, 20)
+                        .mapToObj(i -> round.formatted(request, i < 20 ? usual : last).replace("#", "" + i))
+                        .flatMap(String::lines)
+                        .toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'f':'end-offsets','value':{'b':1}",
+                "'f':'acknowledge','value':{'b':[0]}",
+                "'f':'committed-offsets','value':{'b':null}",
+                "'f':'assign','value':['b']",
+                "'f':'subscribe','value':['t']",
+                "'f':'flush','producer':1,'value':null"
+            })
+    void everyKindOfRequestMustSucceedAgain(String request) throws Exception {
+        String failed = "'type':'info'," + request;
+        assertEquals("no-progress", checkRequests(request, failed, failed));
+        assertEquals("", checkRequests(request, failed, "'type':'ok'," + request));
+    }
+
+    @Test
+    void acknowledgementsMustSucceedInEachPartition() throws Exception {
+        String request = "'f':'acknowledge','value':{'a':[#],'b':[0]}";
+        String partial = "'type':'ok','f':'acknowledge','value':{'a':[#]},'error':'SomeError'";
+        assertEquals("no-progress", checkRequests(request, partial, partial));
+        assertEquals("", checkRequests(request, partial, "'type':'ok'," + request));
+    }
+
+    @Test
+    void theRequestsOfOneProcessMustSucceedAgain() throws Exception {
+        String failing = START + FAULT + rounds(20, SEND_A + "3: end b\n3: fail\n4: end b=1\n");
+        assertEquals("no-progress", check(failing));
+        assertEquals("", check(failing + "3: end b=1\n"));
+        assertEquals("", check(failing.replace("3: end b", "3: end b absent")));
     }
 }

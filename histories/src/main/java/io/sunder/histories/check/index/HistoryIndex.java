@@ -144,6 +144,7 @@ public final class HistoryIndex implements HistoryVisitor {
         } else if (event.kind() == OperationKind.COMMIT) {
             groups.commitInvoked(event, operation);
         }
+        progress.invoked(event, operation);
     }
 
     @Override

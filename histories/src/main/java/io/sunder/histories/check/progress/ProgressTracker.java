@@ -32,7 +32,7 @@ public final class ProgressTracker implements HistoryVisitor {
     private final List<PartitionActivity> partitions = new ArrayList<>();
     private final TransactionProgress transactions = new TransactionProgress(period);
     private final ReadProgress reads = new ReadProgress(period, this::partition);
-    private final CommitProgress commits;
+    private final RequestProgress requests;
     private final StableOffsetProgress stableOffsets = new StableOffsetProgress(period);
 
     /** The clients that the run waited for in vain; absent if it did not wait. */
@@ -56,7 +56,7 @@ public final class ProgressTracker implements HistoryVisitor {
     /** Creates a tracker for a history whose partitions have the given ids. */
     public ProgressTracker(PartitionIds partitionIds) {
         this.partitionIds = partitionIds;
-        this.commits = new CommitProgress(period, partitionIds);
+        this.requests = new RequestProgress(period, partitionIds);
     }
 
     @Override
@@ -66,7 +66,13 @@ public final class ProgressTracker implements HistoryVisitor {
     }
 
     @Override
+    public void invoked(Event event, OpenOperation operation) {
+        requests.invoked(event);
+    }
+
+    @Override
     public void completed(Event event, OpenOperation operation) {
+        requests.completed(event, operation);
         boolean ok = event.type() == EventType.OK;
         if (ok) {
             acknowledged(event, operation);
@@ -82,7 +88,6 @@ public final class ProgressTracker implements HistoryVisitor {
                     partition(operation.partition(0)).failed(event, operation);
                 }
             }
-            case COMMIT -> commits.completed(event, operation);
             case TXN -> transactions.completed(event, operation);
             case INIT_TRANSACTIONS -> transactions.initialized(event, operation);
             default -> {
@@ -134,6 +139,7 @@ public final class ProgressTracker implements HistoryVisitor {
 
     @Override
     public void crashed(Event event) {
+        requests.terminated(event.process());
         reads.terminated(event.process());
         transactions.terminated(event.process());
     }
@@ -189,11 +195,18 @@ public final class ProgressTracker implements HistoryVisitor {
         return Stream.of(
                         partitions.stream().flatMap(partition -> partition.stalls(acknowledgements).stream()),
                         transactions.stalls(acknowledgements).stream(),
-                        commits.stalls(acknowledgements),
+                        requests.stalls(acknowledgements, this::isUnavailable).stream(),
                         reads.stalls().stream())
                 .flatMap(stalls -> stalls)
                 .filter(stall -> !allAdvanced || stall.evidence() != StalledService.Evidence.WITHIN_LIMIT)
                 .map(stall -> faultsUnknown ? stall.unattributed() : stall);
+    }
+
+    /** Returns whether a partition may not exist, or has a stall of its sends that is a violation. */
+    private boolean isUnavailable(int id) {
+        return id >= partitions.size()
+                || partitions.get(id).highestOffset() == Event.UNKNOWN_OFFSET
+                || partitions.get(id).stalls(acknowledgements).stream().anyMatch(StalledService::isViolation);
     }
 
     /** Returns the clients that had not advanced when the run stopped waiting for them. */
