@@ -184,4 +184,29 @@ class DiscardedLogsTest extends HistoryCases {
         expectOutcome(Outcome.VALID, history.formatted("@100s"));
         expectOutcome(Outcome.INVALID, history.formatted(""));
     }
+
+    @Test
+    void aConsumerCannotReadTheDiscardedLogAfterASeek() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: a 2 epoch=4 isr=2
+                2: assign-beginning a
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                2: read a 0=10
+                %s
+                observer: a 2 epoch=5 follower
+                %s
+                1: send a 21 @ 1
+                %s
+                """;
+        String seek = "2: assign-beginning a\n";
+        String reread = "2: read a 0=10 1=11\n";
+        String end = HistoryFragments.finalRead(2, "0=10 1=21");
+        expectOutcome(Outcome.INVALID, history.formatted(UNCLEAN_ELECTION, seek + reread, end));
+
+        expectOutcome(Outcome.VALID, history.formatted(seek + UNCLEAN_ELECTION, reread, end));
+        expectOutcome(Outcome.VALID, history.formatted(seek + UNCLEAN_ELECTION, reread + seek, end));
+        expectOutcome(Outcome.VALID, history.formatted(UNCLEAN_ELECTION, "2: assign a\n2: read a 1=11", end));
+    }
 }

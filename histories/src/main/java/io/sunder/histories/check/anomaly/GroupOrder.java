@@ -326,7 +326,7 @@ public final class GroupOrder {
     private Absence absence(Move move) {
         return progress.group().autoCommits()
                 ? Absence.by(move.event())
-                : Absence.between(partition.history().firstAssignmentEvent(move.process()), move.event());
+                : Absence.between(partition.history().fetchedAfterEvent(move.process(), move.event()), move.event());
     }
 
     /** A record that is deleted before anyone reads it can still be skipped too early. */

@@ -323,9 +323,12 @@ public final class HistoryIndex implements HistoryVisitor {
         return reads.rereads();
     }
 
-    /** Returns the index of an event before which a process fetched nothing, or {@link Records#NONE}. */
-    public long firstAssignmentEvent(long process) {
-        return reads.firstAssignmentEvent(process);
+    /**
+     * Returns the index of an event that preceded the fetch of a poll's records: the last seek of the process, which
+     * discards what it had fetched, or else its first assignment, or else {@link Records#NONE}.
+     */
+    public long fetchedAfterEvent(long process, long pollEvent) {
+        return reads.fetchedAfterEvent(process, pollEvent);
     }
 
     public FinalReads finalReads() {

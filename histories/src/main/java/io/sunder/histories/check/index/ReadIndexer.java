@@ -238,9 +238,9 @@ final class ReadIndexer {
         return hasPolledRecords;
     }
 
-    long firstAssignmentEvent(long process) {
+    long fetchedAfterEvent(long process, long pollEvent) {
         Reader reader = readers.get(process);
-        return reader == null ? Records.NONE : reader.firstAssignmentEvent();
+        return reader == null ? Records.NONE : reader.fetchedAfterEvent(pollEvent);
     }
 
     long okPolls() {

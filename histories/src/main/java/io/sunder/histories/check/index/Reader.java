@@ -4,6 +4,8 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.TruncatedPosition;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -31,6 +33,7 @@ final class Reader {
     private boolean inGroup;
     private long startedAt = Records.NONE;
     private long firstAssignmentEvent = Records.NONE;
+    private final LongArrayList seekEvents = new LongArrayList(0);
     private boolean used;
     private int lastPartition = Records.NONE;
     private Position lastPosition = new Position(Start.UNASSIGNED, Records.NONE);
@@ -83,6 +86,9 @@ final class Reader {
         startedAt = event.index();
         firstAssignmentEvent = used ? firstAssignmentEvent : event.index();
         used = true;
+        if (event.seekToBeginning()) {
+            seekEvents.add(event.index());
+        }
         Int2ObjectOpenHashMap<Position> before = positions;
         reset();
         for (int i = 0; i < event.partitionCount() && !group; i++) {
@@ -91,9 +97,11 @@ final class Reader {
         }
     }
 
-    /** Returns the index of an event before which the reader fetched nothing, or {@link Records#NONE}. */
-    long firstAssignmentEvent() {
-        return firstAssignmentEvent;
+    /** See {@link HistoryIndex#fetchedAfterEvent}. */
+    long fetchedAfterEvent(long pollEvent) {
+        int found = Arrays.binarySearch(seekEvents.elements(), 0, seekEvents.size(), pollEvent);
+        int last = found >= 0 ? found : -found - 2;
+        return last < 0 ? firstAssignmentEvent : seekEvents.getLong(last);
     }
 
     /** Marks the reader's position as unknown. */
@@ -222,7 +230,7 @@ final class Reader {
                 transactions.read(transaction, partition, index.records(), row);
             }
             if (row < position.olderRows) {
-                index.records().fetchedAfter(row, firstAssignmentEvent);
+                index.records().fetchedAfter(row, fetchedAfterEvent(event.index()));
             }
             delay.received(row);
             position.row = row;
@@ -277,7 +285,7 @@ final class Reader {
                     .add(new PartitionIndex.ReaderSpan(
                             process,
                             seekEvent,
-                            Math.max(seekEvent, firstAssignmentEvent),
+                            fetchedAfterEvent(event.index()),
                             event.index(),
                             offset,
                             () -> at.event,

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 
 /**
  * The observation that a log lacked a record at some moment between two events. A consumer may return what it fetched
- * long before, so its interval begins with its assignment, and not with its poll.
+ * long before, so its interval begins with its assignment or last seek, and not with its poll.
  *
  * @param replica the replica whose log was read; empty for a consumer, which does not record who served it
  * @param fromEvent index of an event that preceded the read, or {@link EventIndex#NONE}
@@ -19,7 +19,7 @@ public record Absence(OptionalInt replica, long fromEvent, long toEvent, boolean
     public static Absence inGap(HistoryIndex history, Gaps gaps, int gap) {
         return new Absence(
                 OptionalInt.empty(),
-                Math.max(gaps.seekEvent(gap), history.firstAssignmentEvent(gaps.process(gap))),
+                history.fetchedAfterEvent(gaps.process(gap), gaps.completed(gap)),
                 gaps.completed(gap),
                 gaps.kind(gap) == Gaps.Kind.WITHIN_POLL);
     }

@@ -48,7 +48,7 @@ public final class Positions {
     public Ruling ofPolledPosition(long process, long position, long pollEvent, long detectedEvent) {
         boolean startedInNewLog = truncations.lossy().stream()
                 .allMatch(truncation ->
-                        partition.history().firstAssignmentEvent(process) > truncation.readableUntilEvent());
+                        partition.history().fetchedAfterEvent(process, pollEvent) > truncation.readableUntilEvent());
         return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
     }
 
