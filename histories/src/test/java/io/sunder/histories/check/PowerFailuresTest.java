@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.sunder.histories.check.HistoryFragments.fault;
 import static io.sunder.histories.check.HistoryFragments.finalRead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -175,5 +176,22 @@ class PowerFailuresTest extends HistoryCases {
                 """;
         expectOutcome(Outcome.VALID, history.formatted("", POWER_LOSS));
         expectOutcome(Outcome.INVALID, history.formatted("flush-messages=1", POWER_LOSS));
+    }
+
+    @Test
+    void anAllowedLossNamesTheFaultAndTheSettingsThatWouldHavePreventedIt() {
+        String wiped = history("", "", "", "crash=1,data-loss=1", 1).replace("power-loss", "wipe");
+        String replicated = wiped.replace("factor=1", "factor=3");
+        expectPermission("power-loss on 1 of 1 replica, without flush.messages=1", history("", "", "", POWER_LOSS, 1));
+        expectPermission("wipe on 1 of 1 replica, without a replication factor of 2 and min.insync.replicas=2", wiped);
+        expectPermission("wipe on 1 of 3 replicas, without min.insync.replicas=2", replicated);
+        expectPermission(
+                "wipe on 1 of 3 replicas, without eligible leader replicas",
+                replicated.replace("replicas=1", "replicas=2 eligible-leader-replicas=false"));
+    }
+
+    private void expectPermission(String expected, String history) {
+        String json = verdict(history).toPrettyJson();
+        assertTrue(json.contains('"' + expected + ": "), json);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -230,16 +231,39 @@ public final class LossyElections {
                                     + election.describe())
                     : Ruling.FORBIDDEN;
         }
-        String data =
-                "the data on " + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
-                        + " was deleted or corrupted";
-        if (lost.size() >= minIsr(election)) {
-            return Ruling.permitted("min-insync-replicas=" + minIsr(election) + ": " + data);
+        return Ruling.permitted(describeLoss(election, lost, failed.size()));
+    }
+
+    /** The part before the colon appears in the verdict's first line. */
+    private String describeLoss(Election election, Set<Integer> lost, int failed) {
+        int replicas = Math.max(failed, contracts.weakest().replicationFactor());
+        String faults = lost.stream()
+                .map(node -> lostData(node, election).orElseThrow().kind())
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return faults + " on " + lost.size() + " of " + replicas + (replicas == 1 ? " replica" : " replicas")
+                + (failed > lost.size() ? " and a crash of " + (failed - lost.size()) + " more" : "")
+                + ", without " + prevention(election, failed, replicas) + ": the data on "
+                + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
+                + " was deleted or corrupted, and no other replica could be elected (KIP-966)";
+    }
+
+    /** Returns the settings with which committed records survive the failure of that many replicas. */
+    private String prevention(Election election, int failed, int replicas) {
+        if (powerFailures.lostOnlyUnflushed(election)) {
+            return "flush.messages=1";
         }
-        return Ruling.permitted((contracts.weakest().eligibleLeaderReplicas()
-                        ? "all eligible replicas crashed, so the last known leader was elected (KIP-966): "
-                        : "eligible-leader-replicas=false, so the last ISR member holds the only guaranteed copy (KIP-966): ")
-                + data);
+        StringJoiner settings = new StringJoiner(" and ");
+        if (failed >= replicas) {
+            settings.add("a replication factor of " + (failed + 1));
+        }
+        if (failed >= minIsr(election)) {
+            settings.add("min.insync.replicas=" + (failed + 1));
+        }
+        if (!contracts.weakest().eligibleLeaderReplicas()) {
+            settings.add("eligible leader replicas");
+        }
+        return settings.toString();
     }
 
     /** Rules on the possibility that a replica with a lost disk led in an epoch that was not observed. */

@@ -52,6 +52,13 @@ final class PowerFailures {
         return intactSince(election) == EventIndex.NONE && flushesEachAppend(EventIndex.NONE, election);
     }
 
+    /** Returns whether an elected replica would have kept its log if it had fsynced every append. */
+    boolean lostOnlyUnflushed(Election election) {
+        return destructions(election)
+                        .allMatch(fault -> timeline.rejoinedAfter(election.to(), fault) < election.observedEvent())
+                && !flushesEachAppend(EventIndex.NONE, election);
+    }
+
     /**
      * Returns an event index such that an elected replica that lost data still has all records that were committed
      * before it, or {@link EventIndex#NONE}.
