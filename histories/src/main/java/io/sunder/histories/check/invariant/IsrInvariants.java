@@ -110,12 +110,14 @@ final class IsrInvariants {
         if (Math.max(commonOffset, leadership.acknowledgedOffset(member)) >= commit.offset()) {
             return Optional.empty();
         }
+        String author =
+                proposalOf(member).isPresent() ? "broker " + leadership.leader().id() : "the controller";
         String diverged = replica.lastFetch().offset() > commonOffset ? ", because its log had diverged" : "";
         return Optional.of(BrokenInvariant.at(
                         proposalOf(member).orElse(entry),
                         AnomalyKind.PREMATURE_ISR_JOIN,
                         partition,
-                        "broker " + leadership.leader().id() + " added broker " + member + " to the ISR of "
+                        author + " added broker " + member + " to the ISR of "
                                 + partition.name() + ", although it lacked the committed "
                                 + offsets(commonOffset, commit.offset()) + diverged,
                         entry.sequence(),

@@ -49,6 +49,15 @@ class IsrInvariantsTest extends TracedRun {
     }
 
     @Test
+    void aJoinThatNoRequestNamedIsBlamedOnTheController() {
+        trace.alter(1, 0, 1);
+        assertBroken(
+                trace.state(1, 0, 1, 2, 3),
+                "premature-isr-join: the controller added broker 3 to the ISR of orders-0, although it lacked the"
+                        + " committed offsets 0-9");
+    }
+
+    @Test
     void aProposalBeforeTheStartOfTheEpochIsWrongEvenIfTheRecordsArriveInTime() {
         trace.state(2, 1, 2);
         trace.fetched(trace.fetch(3, 2, 0, 1, -1), 0, batch(0, 9, 0));
