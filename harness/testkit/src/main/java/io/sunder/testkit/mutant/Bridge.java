@@ -107,6 +107,17 @@ final class Bridge {
         }
     }
 
+    /** Executes the original call or field access on another member of the same class, and pushes its result. */
+    void executeOn(String member) {
+        code.loadArgs();
+        if (original instanceof FieldInsnNode field) {
+            code.visitFieldInsn(field.getOpcode(), field.owner, member, field.desc);
+        } else {
+            MethodInsnNode call = originalCall();
+            code.visitMethodInsn(call.getOpcode(), call.owner, member, call.desc, call.itf);
+        }
+    }
+
     private Object[] operandFrame() {
         return List.of(code.getArgumentTypes()).stream()
                 .map(type -> switch (type.getSort()) {

@@ -6,7 +6,6 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 
 /** What a mutant does at its {@link Site}. The methods throw {@link IllegalArgumentException} if it does not fit there. */
 sealed interface Change {
@@ -41,16 +40,12 @@ sealed interface Change {
         }
     }
 
-    /** Continues with the result of another accessor of the same object. */
+    /** Continues with the result of another accessor, or with another field, of the same object. */
     record Calls(String accessor) implements Change {
         @Override
         public void write(Bridge bridge) {
-            MethodInsnNode call = bridge.originalCall();
             bridge.executeOriginal();
-            bridge.replace(bridge.code().getReturnType(), () -> {
-                bridge.code().loadArgs();
-                bridge.code().visitMethodInsn(call.getOpcode(), call.owner, accessor, call.desc, call.itf);
-            });
+            bridge.replace(bridge.code().getReturnType(), () -> bridge.executeOn(accessor));
         }
     }
 

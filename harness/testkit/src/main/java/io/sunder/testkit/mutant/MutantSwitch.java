@@ -2,6 +2,7 @@ package io.sunder.testkit.mutant;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 
 /**
@@ -51,7 +52,7 @@ public final class MutantSwitch {
 
     /** Returns the mutated value, which is an effect if it differs from the original. */
     public static Object replace(Object original, Object mutated, String mutant) {
-        if (!mutated.equals(original)) {
+        if (!Objects.deepEquals(mutated, original)) {
             tookEffect(mutant);
         }
         return mutated;

@@ -61,6 +61,7 @@ class MutatedKafkaTest {
             at: MutatedKafkaTest$Log.highWatermark, returns: 4              |  5 | -1 5x3 SECONDS
             at: TimeUnit.SECONDS, returns: DAYS                             |  5 | 5 5x3 DAYS
             at: MutatedKafkaTest$Log.highWatermark, calls: endOffset        | 15 | 15 15x3 SECONDS
+            at: TimeUnit.SECONDS, calls: HOURS                              |  5 | 5 5x3 HOURS
             at: MutatedKafkaTest$Log.flush, argument: 2, passes: 1          |  5 | 5 5x1 SECONDS
             at: MutatedKafkaTest$Log.highWatermark, jump: true              |  5 | -1 5x3 SECONDS
             at: MutatedKafkaTest$Log.highWatermark, jump: false             | 15 | 15 15x3 SECONDS

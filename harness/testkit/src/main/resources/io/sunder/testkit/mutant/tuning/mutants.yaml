@@ -48,6 +48,32 @@ mutants:
     at: ReplicaManager.delayedProduceRequestRequired
     returns: false
 
+  - name: acks-survive-demotion
+    area: replication
+    about: A deposed leader keeps its waiting produce requests, and acknowledges them when it leads again.
+    breaks: [durability]
+    in: kafka.server.ReplicaManager.applyLocalFollowersDelta
+    at: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader
+    skip: true
+
+  - name: restart-at-leaders-end
+    area: replication
+    about: A follower that is behind the leader's log start offset starts its new log at the leader's end offset.
+    breaks: [durability]
+    in: kafka.server.AbstractFetcherThread.fetchOffsetAndTruncate
+    at: LeaderEndPoint.fetchEarliestOffset
+    use: 2
+    of: 2
+    calls: fetchLatestOffset
+
+  - name: snapshot-forgets-isr
+    area: controller
+    about: A snapshot of the metadata has all replicas of a partition as its ISR.
+    breaks: [durability, end-offsets]
+    in: org.apache.kafka.metadata.PartitionRegistration.toRecord
+    at: PartitionRegistration.isr
+    calls: replicas
+
   - name: stale-broker-epoch-joins-isr
     area: controller
     about: The controller adds a broker to the ISR for what its previous incarnation had fetched.
@@ -113,6 +139,14 @@ mutants:
     in: org.apache.kafka.storage.internals.log.UnifiedLog.append
     at: LocalLog.unflushedMessages
     returns: 0
+
+  - name: clean-marker-kept
+    area: log
+    about: A broker keeps its clean shutdown marker while it runs, and so skips the log recovery after a later crash.
+    breaks: [durability, metadata, progress] # metadata has the exit of a node
+    in: org.apache.kafka.storage.internals.log.LogManager.loadLogs
+    at: CleanShutdownFileHandler.delete
+    skip: true
 
   - name: producer-state-kept-on-truncation
     area: producer state
