@@ -10,6 +10,7 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
@@ -206,8 +207,29 @@ final class Checkers {
         reports.add(report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
         boolean application = history.header().flatMap(HistoryHeader::application).isPresent();
+        if (!application) {
+            requireClaimsInAllTopics(partitions, report);
+        }
         return CheckResult.merge(
                 List.of(report.result(), application ? run.partitions().withoutComparisons() : run.partitions()));
+    }
+
+    /** A claim applies to every topic that was written, so the comparisons in one do not stand for the others. */
+    private void requireClaimsInAllTopics(SortedMap<String, CheckResult> partitions, Report report) {
+        for (Guarantee claimed : history.claim().guarantees()) {
+            SortedMap<String, Boolean> compared = new TreeMap<>();
+            partitions.forEach((name, result) -> {
+                if (result.records().acknowledged() > 0) {
+                    boolean any = result.comparisons().stream().anyMatch(made -> made.guarantee() == claimed);
+                    compared.merge(HeaderTopic.nameOf(name), any, Boolean::logicalOr);
+                }
+            });
+            // A group need not consume every topic.
+            if (claimed != PROCESSING && compared.containsValue(true)) {
+                compared.values().removeIf(any -> any);
+                compared.keySet().forEach(topic -> report.untested(claimed, "the topic " + topic, "no operation on it could have failed"));
+            }
+        }
     }
 
     /** Returns the trace as the checkers have seen it. */
@@ -238,7 +260,6 @@ final class Checkers {
         }
         if (index.records().hasReadsWithoutOffset()) {
             String why = "the history has reads without offsets";
-            report.untested(DURABILITY, "losses after a read", why);
             List.of(MONOTONIC_READS, ORDER, CONSISTENT_READS)
                     .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
         }

@@ -31,7 +31,7 @@ public final class GuaranteeText {
         if (breaches.get(0).kind().guarantee() == Guarantee.DURABILITY && lost > 0) {
             long others = records.lost() - lost;
             return counted(lost, "record") + " lost: " + place(breaches)
-                    + (others == 0 ? "" : "; the loss of " + counted(others, "other") + " is not a violation");
+                    + (others == 0 ? "" : "; the loss of " + counted(others, "other") + " is allowed or undecided");
         }
         int more = breaches.size() - MAX_KINDS;
         return breaches.stream().limit(MAX_KINDS).map(GuaranteeText::describe).collect(Collectors.joining("; "))

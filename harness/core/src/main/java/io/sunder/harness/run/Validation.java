@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import java.util.Set;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.LogDirs;
@@ -33,6 +34,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 /** Refuses a scenario that cannot run, before anything is started. */
 public final class Validation {
     private static final String USE_KAFKA = "use --target kafka";
+    private static final Set<Guarantee> NEED_RECORDED_CLIENTS = Set.of(Guarantee.MONOTONIC_READS, Guarantee.CONSISTENT_READS, Guarantee.ATOMICITY, Guarantee.AVAILABILITY);
 
     private Validation() {}
 
@@ -51,11 +53,6 @@ public final class Validation {
         }
         require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));
         ClientChoice.requireWorkloadSupported(scenario);
-        if (scenario.claim().has(Guarantee.AVAILABILITY) && scenario.limits().maxUnavailable().isEmpty()) {
-            throw new ScenarioException(
-                    scenario.name(),
-                    "availability is claimed, but outages have no limit; add one, such as 'max-unavailable: 15s'");
-        }
         for (FaultSpec fault : scenario.faults()) {
             if (fault.atStart() && fault.duration().compareTo(settings.readyTimeout()) >= 0) {
                 throw new ScenarioException(
@@ -67,7 +64,24 @@ public final class Validation {
         }
     }
 
+    private static void requireClaimCheckable(Scenario scenario) {
+        for (Guarantee claimed : scenario.claim().guarantees()) {
+            if (scenario.instances() > 0 && NEED_RECORDED_CLIENTS.contains(claimed)) {
+                throw new ScenarioException(
+                        scenario.name(),
+                        claimed.json() + " is claimed, but the reads, transactions and outages of an application are"
+                                + " not recorded; claim processing, no-duplicates or order, which its results show");
+            }
+        }
+        if (scenario.claim().has(Guarantee.AVAILABILITY) && scenario.limits().maxUnavailable().isEmpty()) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "availability is claimed, but outages have no limit; add one, such as 'max-unavailable: 15s'");
+        }
+    }
+
     static void require(Scenario scenario, Capabilities cluster) {
+        requireClaimCheckable(scenario);
         List<Mismatch> found = new ArrayList<>(ofCluster(scenario, cluster));
         found.addAll(new RunParts().validate(scenario, cluster));
         found.addAll(ofFaults(scenario, cluster));

@@ -78,7 +78,7 @@ public final class Durability {
             return Optional.empty();
         }
         long finalReadEvent = Stream.concat(
-                        partition.index().readerSpans().stream().map(ReaderSpan::seekEvent),
+                        partition.index().readerSpans().stream().map(ReaderSpan::fetchedAfterEvent),
                         partition.index().completeRead().stream().map(CompleteRead::startEvent))
                 .filter(partition::followsAllChanges)
                 .min(Comparator.naturalOrder())

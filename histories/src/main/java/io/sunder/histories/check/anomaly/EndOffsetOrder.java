@@ -36,9 +36,7 @@ public final class EndOffsetOrder {
     public static void check(PartitionCheck partition, Report report) {
         EndOffsetOrder check = new EndOffsetOrder(partition, report);
         partition.index().endOffsets().regressions().forEach(check::regression);
-        long repeated = partition.index().endOffsets().precedingEvents()
-                .filter(event -> !partition.followsAllChanges(event))
-                .count();
+        long repeated = partition.index().endOffsets().countRepeated(partition::overlapsChanges);
         report.compared(Guarantee.MONOTONIC_READS, repeated, "end offset");
         for (EndOffsets.Response response : partition.index().endOffsets().belowKnownOffsets()) {
             partition.rules().endOffsets().shortfall(response).ifPresent(shortfall -> check.stale(response, shortfall));

@@ -51,7 +51,10 @@ public final class GroupOrder {
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
             new CoordinatorState(found, progress).check();
-            report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
+            if (partition.overlapsChanges(progress.firstPositionEvent(), progress.lastPollEvent())) {
+report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
+}
+report.compared(Guarantee.PROCESSING, progress.deliveriesAfterAck(), "delivered record");
             // Without sends, nothing shows that a skipped offset had a record.
             if (partition.history().recordsSends()) {
                 report.compared(Guarantee.PROCESSING, progress.continuedPolls(), "read");

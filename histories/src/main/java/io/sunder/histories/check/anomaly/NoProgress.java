@@ -50,18 +50,18 @@ public final class NoProgress {
         countComparison(partition, limitMs, report);
     }
 
-    /** Without a limit, an outage of any length is legal, and only a send after the last heal shows anything. */
+    /** A partition counts if it was written until after the last heal. Without a limit, any outage is legal. */
     private static void countComparison(PartitionCheck partition, OptionalLong limitMs, Report report) {
         HistoryIndex history = partition.history();
         long acknowledgedEvent = partition.index().lastAcknowledgementEvent();
-        if (acknowledgedEvent == Records.NONE || !history.times().advances()) {
+        OptionalLong healEvent = history.faults().lastEnd();
+        if (acknowledgedEvent <= healEvent.orElse(Records.NONE) || !history.times().advances()) {
             return;
         }
-        OptionalLong healEvent = history.faults().lastEnd();
         if (limitMs.isPresent()) {
             String limit = Extent.seconds(TimeUnit.MILLISECONDS.toNanos(limitMs.getAsLong()));
             report.compared(Guarantee.AVAILABILITY, 1, "partition", "%s within the limit of " + limit);
-        } else if (history.requiresProgress() && acknowledgedEvent > healEvent.orElse(Records.NONE)) {
+        } else if (history.requiresProgress()) {
             String what = healEvent.isPresent() ? "recovery" : "progress";
             report.compared(Guarantee.AVAILABILITY, 1, "partition", "only the " + what + " of %s was checked");
         }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -50,6 +51,7 @@ public final class PartitionCheck {
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
     private final PartitionRules rules;
+    private final long firstFaultEvent;
     private final long lastChangeEvent;
     private @Nullable EarliestSeen earliestSeen;
 
@@ -128,6 +130,11 @@ public final class PartitionCheck {
         this.reportedRecords = scope.reportedRecords().get(number);
         this.evidence = PartitionEvidence.of(scope.history(), number);
         this.rules = PartitionRules.of(evidence);
+        this.firstFaultEvent = scope.history().faults().all().stream()
+                .filter(RecordedFault::tookEffect)
+                .mapToLong(RecordedFault::beginIndex)
+                .findFirst()
+                .orElse(Records.NONE);
         this.lastChangeEvent = Math.max(
                 evidence.index().lastAcknowledgementEvent(), scope.history().faults().lastEnd().orElse(Records.NONE));
     }
@@ -197,6 +204,11 @@ public final class PartitionCheck {
     /** Returns whether an event follows the last heal and the last acknowledgement; false if neither is recorded. */
     boolean followsAllChanges(long event) {
         return lastChangeEvent != Records.NONE && event > lastChangeEvent;
+    }
+
+    /** Returns whether a client that read between two events can have seen the log change, and the faults if any. */
+    boolean overlapsChanges(long fromEvent, long toEvent) {
+        return !followsAllChanges(fromEvent) && toEvent > firstFaultEvent;
     }
 
     public ReportedRecords reportedRecords() {

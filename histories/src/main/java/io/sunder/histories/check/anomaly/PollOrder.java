@@ -51,7 +51,7 @@ public final class PollOrder {
         partition.index().truncatedReads().forEach(check::truncation);
         // A log that no longer changes cannot make its reader go back, so the final read does not count.
         long continued = partition.index().readerSpans().stream()
-                .filter(span -> !partition.followsAllChanges(span.seekEvent()))
+                .filter(span -> partition.overlapsChanges(span.fetchedAfterEvent(), span.lastPollEvent().getAsLong()))
                 .mapToLong(span -> span.continuedPolls().getAsLong())
                 .sum();
         report.compared(Guarantee.MONOTONIC_READS, continued, "read");

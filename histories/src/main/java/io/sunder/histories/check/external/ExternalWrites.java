@@ -45,6 +45,7 @@ import java.util.stream.Collectors;
  * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
  */
 public final class ExternalWrites {
+    private static final Set<Guarantee> TRACED = Set.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES, Guarantee.REPLICATION);
 
     private final HistoryIndex history;
     private final ExternalRead read;
@@ -133,6 +134,12 @@ public final class ExternalWrites {
         report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
         for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
             report.compared(guarantee, compared, "record", "%s of your clients");
+        }
+        if (compared > 0 && !coverage.processingChecked()) {
+            // Sunder's workload must not satisfy a claim in place of the user's clients.
+            history.claim().guarantees().stream()
+                    .filter(claimed -> !TRACED.contains(claimed))
+                    .forEach(claimed -> report.untested(claimed, "your clients", "only the loss and duplication of their writes are traced"));
         }
         if (isRelevant(coverage)) {
             report.add(coverage);

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.finding;
 
+import java.util.stream.Stream;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.Extent.OffsetRange;
@@ -15,7 +16,7 @@ import java.util.stream.LongStream;
  *
  * @param compared the offsets that several dumps cover, ascending
  * @param alone the offsets that only one dump covers, ascending
- * @param producerBatches the number of batches of idempotent producers, without the copies on other replicas
+ * @param producerBatches the number of batches that follow another of their producer, without the copies on other replicas
  * @param markers the number of transaction markers, likewise
  */
 public record DumpCoverage(
@@ -29,8 +30,8 @@ public record DumpCoverage(
                         partition,
                         ranges(logs, copies -> copies > 1),
                         ranges(logs, copies -> copies == 1),
-                        batches(logs, false),
-                        batches(logs, true)));
+                        continuingBatches(logs),
+                        batches(logs, true).mapToLong(LogBatch::firstOffset).distinct().count()));
     }
 
     private static List<OffsetRange> ranges(List<ObservedLog> logs, LongPredicate copies) {
@@ -53,13 +54,16 @@ public record DumpCoverage(
         return ranges;
     }
 
-    private static long batches(List<ObservedLog> logs, boolean control) {
+    private static long continuingBatches(List<ObservedLog> logs) {
+        long all = batches(logs, false).mapToLong(LogBatch::firstOffset).distinct().count();
+        long producers = batches(logs, false).mapToLong(LogBatch::producerId).distinct().count();
+        return Math.max(0, all - producers);
+    }
+
+    private static Stream<LogBatch> batches(List<ObservedLog> logs, boolean control) {
         return logs.stream()
                 .flatMap(log -> log.batches().stream())
-                .filter(batch -> batch.producerId() >= 0 && (batch.type() == LogBatch.Type.CONTROL) == control)
-                .mapToLong(LogBatch::firstOffset)
-                .distinct()
-                .count();
+                .filter(batch -> batch.producerId() >= 0 && (batch.type() == LogBatch.Type.CONTROL) == control);
     }
 
     /** Returns a text such as {@code offsets 0-9, 20-24}. */

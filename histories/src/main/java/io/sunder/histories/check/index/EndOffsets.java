@@ -1,7 +1,7 @@
 package io.sunder.histories.check.index;
 
-import it.unimi.dsi.fastutil.longs.LongArrayList;
-import java.util.stream.LongStream;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class EndOffsets {
     private final Long2ObjectOpenHashMap<Response> lastByProcess = new Long2ObjectOpenHashMap<>(0);
     private final List<Regression> regressions = new ArrayList<>();
     private final List<Response> belowKnownOffsets = new ArrayList<>();
-    private final LongArrayList precedingEvents = new LongArrayList(0);
+    private final LongColumn precedingEvents = new LongColumn();
     private int size;
     private boolean offsetsUnknown;
 
@@ -39,9 +39,7 @@ public final class EndOffsets {
         endOffsets.add(response.endOffset);
         size++;
         Response previous = lastByProcess.put(response.process, response);
-        if (previous != null && previous.endOffset > 0) {
-            precedingEvents.add(previous.event);
-        }
+        precedingEvents.add(previous != null && previous.endOffset > 0 ? previous.event : Records.NONE);
         if (previous != null && response.endOffset < previous.endOffset) {
             regressions.add(new Regression(previous, response));
         }
@@ -66,9 +64,11 @@ public final class EndOffsets {
         return rising;
     }
 
-    /** Returns the events of the responses below which a later one to the same process could have fallen. */
-    public LongStream precedingEvents() {
-        return precedingEvents.longStream();
+    /** Counts the responses that could have been below the previous one to their process, if both events match. */
+    public long countRepeated(BiPredicate<Long, Long> filter) {
+        return IntStream.range(0, size)
+                .filter(i -> precedingEvents.get(i) != Records.NONE && filter.test(precedingEvents.get(i), events.get(i)))
+                .count();
     }
 
     public List<Regression> regressions() {

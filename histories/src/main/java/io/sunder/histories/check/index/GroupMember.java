@@ -134,7 +134,7 @@ final class GroupMember {
             moved(progress, position, lowest, event, false);
         }
         if (!shared && position.next > 0 && (this.group.rebalancesRecorded || !mayHaveRebalanced(position, event))) {
-            progress.countContinuedPoll();
+            progress.countContinuedPoll(position.event, event.index());
         }
         if (position.event != event.index()) {
             position.aborted = event.type() == EventType.OK ? Records.NONE : lowest;

@@ -24,6 +24,9 @@ public final class GroupProgress {
 
     private final List<RedeliveryAfterAck> redeliveriesAfterAck = new ArrayList<>(0);
     private long continuedPolls;
+    private long firstPositionEvent = Long.MAX_VALUE;
+    private long lastPollEvent = Records.NONE;
+    private long deliveriesAfterAck;
     private long comparedCommits;
     private long maxNonTransactionalCommit = Records.NONE;
     private long minNonTransactionalCommit = Long.MAX_VALUE;
@@ -106,13 +109,30 @@ public final class GroupProgress {
         return commits;
     }
 
-    void countContinuedPoll() {
+    void countContinuedPoll(long positionEvent, long pollEvent) {
+        firstPositionEvent = Math.min(firstPositionEvent, positionEvent);
+        lastPollEvent = pollEvent;
         continuedPolls++;
     }
 
     /** Returns the number of polls that had to continue at their member's position, since no rebalance can have moved it. */
     public long continuedPolls() {
         return continuedPolls;
+    }
+
+    /** Returns the first event that showed a position at which one of the {@link #continuedPolls} had to continue. */
+    public long firstPositionEvent() {
+        return firstPositionEvent;
+    }
+
+    /** Returns the event of the last of the {@link #continuedPolls}. */
+    public long lastPollEvent() {
+        return lastPollEvent;
+    }
+
+    /** Returns the number of a share group's deliveries that were compared with its acknowledgements. */
+    public long deliveriesAfterAck() {
+        return deliveriesAfterAck;
     }
 
     void countComparedCommit() {
@@ -151,6 +171,7 @@ public final class GroupProgress {
 
     /** Records that a poll of a share group member returned a record. */
     void delivered(long process, long offset, long fetchedAfter, long invoked, long event) {
+        deliveriesAfterAck += acknowledged.isEmpty() ? 0 : 1;
         long before = acknowledged.isEmpty() ? Records.NONE : acknowledged.get(offset);
         if (before != Records.NONE && before < invoked) {
             redeliveriesAfterAck.add(new RedeliveryAfterAck(process, offset, before, fetchedAfter, event));
