@@ -1,5 +1,8 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.OperationKind;
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentSkipListSet;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +22,9 @@ public final class ClientProgress {
 
     /** The partitions that have acknowledged a record, and therefore have one to deliver. */
     private final Set<String> written = ConcurrentHashMap.newKeySet();
+
+    /** The kinds of request of a group that failed at their last attempt. */
+    private final Set<OperationKind> failing = new ConcurrentSkipListSet<>();
 
     private volatile boolean tracking;
 
@@ -79,6 +85,15 @@ public final class ClientProgress {
         return client;
     }
 
+    /** Records the outcome of a request that a group repeats. A failed one is pending until one of its kind succeeds. */
+    void requestCompleted(OperationKind kind, boolean succeeded) {
+        if (succeeded) {
+            failing.remove(kind);
+        } else {
+            failing.add(kind);
+        }
+    }
+
     void acknowledged(String partition) {
         if (tracking) {
             written.add(partition);
@@ -97,6 +112,7 @@ public final class ClientProgress {
     void clear() {
         clients.clear();
         groups.clear();
+        failing.clear();
     }
 
     /** Returns whether {@link #start} was called. */
@@ -112,13 +128,14 @@ public final class ClientProgress {
     /** Returns the clients that have not advanced everywhere. */
     public List<PendingClient> pending() {
         // Producers come first: they can complete only after their partitions are marked as written.
-        return clients.stream()
+        Stream<PendingClient> behind = clients.stream()
                 .sorted(Comparator.comparing(client -> client.reads))
                 .map(client -> new PendingClient(
                         client.name,
                         client.reads,
                         client.steps.stream().filter(client::isPending).toList()))
-                .filter(client -> !client.steps().isEmpty())
-                .toList();
+                .filter(client -> !client.steps().isEmpty());
+        Stream<PendingClient> requests = failing.stream().map(kind -> new PendingClient("a group's " + kind.json() + " request", true, List.of()));
+        return Stream.concat(behind, requests).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.EventType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,10 +94,12 @@ public final class RecordedShareConsumer extends RecordedReader {
         }
         history.acknowledge(
                 EventType.OK, process, confirmed, error.map(ClientErrors::text).orElse(null));
+recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, error.isEmpty());
     }
 
     private void unknown(Map<String, List<Long>> accepted, Exception error) {
         history.acknowledge(EventType.INFO, process, accepted, ClientErrors.text(error));
+recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, false);
         end();
     }
 

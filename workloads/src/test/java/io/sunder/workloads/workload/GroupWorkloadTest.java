@@ -227,6 +227,17 @@ class GroupWorkloadTest {
     }
 
     @Test
+    void theRunWaitsAfterARejectedCommitUntilOneSucceeds() {
+        Member rejected = new Member();
+        rejected.refusals.add(new CommitFailedException("rebalanced"));
+        reads(rejected, Duration.ZERO, 3);
+        assertEquals("a group's commit request", run.recording().progress().pending().get(0).describe());
+
+        reads(new Member(), Duration.ZERO, 3);
+        assertEquals(List.of(), run.recording().progress().pending());
+    }
+
+    @Test
     void aCommitWithUnknownOutcomeStartsANewProcess() {
         Member member = new Member();
         member.refusals.add(new TimeoutException("no coordinator"));
