@@ -37,7 +37,7 @@ final class SecretNames {
                     + "|(api|access|account|private|shared|master|license|signing|encryption|auth|hmac)\\.?key"
                     + "|user\\.?info|connection\\.?string|(jaas|oauthbearer)\\.config|key\\.(pem|data|json|base64)"
                     + "|(?<!partition|message|record|routing|primary|public|sort)\\.key$"
-                    + "|\\.(auth|sas|license)$|\\bauthorization$|^sig$|signature$");
+                    + "|\\.(auth|sas|license)$|\\b(authorization|cookies?)$|^sig$|signature$");
 
     /** Last words of settings that describe a secret or say where it is, as in {@code ssl.password.file}. */
     private static final Set<String> DESCRIPTIVE_WORDS = Set.of(

@@ -22,15 +22,30 @@ public final class SecretSettings {
     private static final Pattern NOT_A_SECRET =
             Pattern.compile("(?i)|true|false|null|\\$\\{[^{}]+}|\\$\\(.*|\\$", Pattern.DOTALL);
 
-    private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$[A-Z_][A-Z0-9_]*");
+    /** A variable, or cookies whose values are all variables. */
+    private static final Pattern SHELL_VARIABLE =
+            Pattern.compile("\\$[A-Z_][A-Z0-9_]*|(?:[\\w-]++=\\$\\{?[A-Z_][A-Z0-9_]*+}?;? *+)++");
+
     private static final Pattern ARGUMENT = Pattern.compile("((?:--[a-z-]+=)?([\\w.@-]+)=)(.*)", Pattern.DOTALL);
 
     /** The start of {@code name=value}, {@code name: value}, {@code "name":value} or {@code --name value}. */
     private static final Pattern NAME = Pattern.compile(
-            "(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: +|[\"'] *: *))");
+            "(?<![\\w.-])(?:(--[\\w.-]++) +(?![-=])|([\\w.-]++(?:@\\d++)?)(?:[\"']?=| = |: *|[\"'] *: *))");
+
+    /** The name of an HTTP header: the argument of an option of curl or wget, or a name that only headers have. */
+    private static final Pattern HEADER = Pattern.compile("(?:(?<=(?:-H|header)[ =]?\\\\?[\"']?)[\\w-]++"
+            + "|(?i:x-[\\w-]++|(?:proxy-)?authorization|(?:set-)?cookie)):");
+
+    private static final String SCHEME = "(?i:(?:basic|bearer|token|apikey|digest|negotiate)\\\\? )?+";
+
+    /** The value of a quoted header, by its quotation mark. It may contain spaces and semicolons. */
+    private static final Map<Character, Pattern> QUOTED_HEADER_VALUES = Map.of(
+            '\'', Pattern.compile(SCHEME + "([^'\\n]++)"),
+            '"', Pattern.compile(SCHEME + "((?:[^\"\\\\\\n]|\\\\(?!\"))++)"));
 
     private static final Pattern VALUE = Pattern.compile(
-            "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|(?:(?i)basic |bearer )?(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
+            "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|" + SCHEME
+                    + "(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
 
     /** Credentials that have no name. The first group of each pattern is the secret. */
     private static final List<Pattern> UNNAMED = List.of(
@@ -86,12 +101,18 @@ public final class SecretSettings {
     private static String maskedAssignments(String text) {
         StringBuilder masked = new StringBuilder();
         Matcher name = NAME.matcher(text);
-        Matcher value = VALUE.matcher(text);
+        Matcher header = HEADER.matcher(text).useTransparentBounds(true);
         int copied = 0;
         while (name.find()) {
-            if (name.start() >= copied
-                    && SecretNames.isSecret(name.group(name.start(1) >= 0 ? 1 : 2))
-                    && value.region(name.end(), text.length()).lookingAt()) {
+            if (name.start() < copied || !SecretNames.isSecret(name.group(name.start(1) >= 0 ? 1 : 2))) {
+                continue;
+            }
+            boolean isHeader = header.region(name.start(), name.end()).lookingAt();
+            // Elsewhere, a colon without a space precedes a port or the tag of an image.
+            boolean assigns = isHeader || !name.group().equals(name.group(2) + ":");
+            char quote = isHeader && name.start() > 0 ? text.charAt(name.start() - 1) : ' ';
+            Matcher value = QUOTED_HEADER_VALUES.getOrDefault(quote, VALUE).matcher(text);
+            if (assigns && value.region(name.end(), text.length()).lookingAt()) {
                 int group = value.start(1) >= 0 ? 1 : value.start(2) >= 0 ? 2 : 3;
                 masked.append(text, copied, value.start(group)).append(maskedPart(value.group(group)));
                 copied = value.end(group);

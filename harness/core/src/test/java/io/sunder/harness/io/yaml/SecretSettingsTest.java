@@ -50,6 +50,7 @@ class SecretSettingsTest {
                 "db-pwd",
                 "confluent.license",
                 "hsm.pin",
+                "Cookie",
                 "plugin.password@orders",
                 "KAFKA_SASL_JAAS_CONFIG",
                 "delegation.token.master.key",
@@ -111,6 +112,12 @@ class SecretSettingsTest {
                 "curl -u 1001:%s localhost",
                 "curl -u '_svc:%s' localhost",
                 "curl -u :%s localhost",
+                "curl -H 'Authorization:Bearer %s' localhost",
+                "curl -H \"Authorization: Token %s\" localhost",
+                "curl -H Private-Token:%s localhost",
+                "wget --header='apikey:%s' localhost",
+                "http localhost X-Api-Key:%s",
+                "curl --cookie '%s' localhost",
                 "curl -uadmin:%s localhost",
                 "curl --proxy-user 7:%s localhost",
                 "curl -H 'Authorization: Bearer %s' localhost",
@@ -133,6 +140,7 @@ class SecretSettingsTest {
                 "docker run -u 1000:1000 --key orders image",
                 "docker exec --user \"$UID:$GID\" broker true",
                 "git fetch -u https://host/repository",
+                "curl -H \"Authorization:Bearer $TOKEN\" -H \"Cookie: a=$A; b=${B}\" -H Accept:text/csv token:80",
                 "test -e token && rm secret",
                 "ssh me@host:22 kill"
             })
@@ -179,5 +187,12 @@ class SecretSettingsTest {
         assertEquals("s3://AKIA:[hidden]@bucket", SecretSettings.maskedText("s3://AKIA:abc/def@bucket"));
         assertEquals("password=[hidden];", SecretSettings.maskedText("password={a;b};"));
         assertEquals("http://host:80/a@b", SecretSettings.maskedText("http://host:80/a@b"));
+    }
+
+    @Test
+    void allCookiesOfAHeaderAreHidden() {
+        assertEquals(
+                "curl -H 'Cookie: [hidden]' localhost",
+                SecretSettings.maskedText("curl -H 'Cookie: theme=dark; session=hunter2' localhost"));
     }
 }
