@@ -3,12 +3,14 @@ package io.sunder.workloads.client;
 import io.sunder.histories.history.Contract.Acks;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -206,6 +208,21 @@ public final class ClientDefaults {
             merged.remove(ConsumerConfig.GROUP_REMOTE_ASSIGNOR_CONFIG);
         }
         return Collections.unmodifiableMap(merged);
+    }
+
+    /**
+     * Returns the properties of the consumer that performs a final read. Of the overrides, it takes the isolation level
+     * of the contract, and the connection settings: those that an admin client has too, and those of plug-ins. So it
+     * reads from the leader, has no interceptors, and fails instead of resetting its position.
+     */
+    public static Map<String, Object> finalReader(
+            String bootstrapServers, String clientId, Map<String, String> overrides) {
+        Set<String> ignored = new HashSet<>(ConsumerConfig.configNames());
+        ignored.removeAll(AdminClientConfig.configNames());
+        ignored.remove(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
+        Map<String, String> kept = new HashMap<>(overrides);
+        kept.keySet().removeAll(ignored);
+        return consumer(bootstrapServers, clientId, kept, Optional.empty());
     }
 
     /** Returns whether members with these overrides use the classic group protocol. */

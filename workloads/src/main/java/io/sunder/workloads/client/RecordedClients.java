@@ -5,7 +5,6 @@ import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -173,12 +172,9 @@ public final class RecordedClients {
                 : IsolationLevel.READ_UNCOMMITTED;
     }
 
-    /** Opens the consumer for the final read. It reads whole logs within a limit, so its polls have the default size. */
+    /** Opens the consumer for the final read. */
     public RecordedConsumer finalReader(WorkloadRecords read) {
-        Map<String, String> overrides = new HashMap<>(consumerProperties);
-        overrides.remove(ConsumerConfig.MAX_POLL_RECORDS_CONFIG);
-        Map<String, Object> properties =
-                ClientDefaults.consumer(bootstrapServers, id("final"), overrides, Optional.empty());
+        Map<String, Object> properties = ClientDefaults.finalReader(bootstrapServers, id("final"), consumerProperties);
         return new RecordedConsumer(kafka.finalReader(properties), recording, read);
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -60,5 +61,26 @@ class ClientDefaultsTest {
                 .close(Duration.ZERO));
         assertDoesNotThrow(() -> clients.consumer(ClientDefaults.consumer(NOBODY, "c", Map.of(), Optional.empty()))
                 .close(Duration.ZERO));
+    }
+
+    @Test
+    void theFinalReaderTakesOnlyTheConnectionAndTheIsolationLevel() {
+        Map<String, String> kept = Map.of(
+                "security.protocol", "SASL_SSL",
+                "sasl.jaas.config", "login",
+                "ssl.truststore.location", "/trust",
+                "login.plugin.region", "north",
+                "isolation.level", "read_uncommitted");
+        Map<String, String> written = new HashMap<>(kept);
+        written.putAll(Map.of(
+                "auto.offset.reset", "latest",
+                "client.rack", "b",
+                "interceptor.classes", "a.Filter",
+                "max.partition.fetch.bytes", "1",
+                "max.poll.records", "1"));
+
+        assertEquals(
+                ClientDefaults.consumer(NOBODY, "f", kept, Optional.empty()),
+                ClientDefaults.finalReader(NOBODY, "f", written));
     }
 }

@@ -238,8 +238,8 @@ public final class UpListener implements RunListener, AutoCloseable {
         AppendedEvents events = parts.orElseThrow().events();
         Map<String, String> overrides = new HashMap<>(live.cluster().security());
         overrides.putAll(userScenario.workload().get(Workload.CONSUMER));
-        Map<String, Object> properties = ClientDefaults.consumer(
-                live.cluster().bootstrapServers(), "sunder-final-appended", overrides, Optional.empty());
+        Map<String, Object> properties =
+                ClientDefaults.finalReader(live.cluster().bootstrapServers(), "sunder-final-appended", overrides);
         Duration timeout =
                 stop.isRequested() ? STOP_TIMEOUT : userScenario.limits().recovery();
         problems.addAll(events.finish(() -> KafkaClients.network().consumer(properties), live.firstOffsets(), timeout));
