@@ -65,6 +65,13 @@ public final class ClientDefaults {
             CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 2000,
             CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
 
+    /** For each time that grows exponentially, the property that limits it. */
+    private static final Map<String, String> MAXIMUMS = Map.of(
+            CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG, CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG,
+            CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG,
+            CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
+                    CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG);
+
     private static final Map<String, Object> PRODUCER = Map.of(
             ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 20_000,
             ProducerConfig.MAX_BLOCK_MS_CONFIG, 3000,
@@ -136,8 +143,7 @@ public final class ClientDefaults {
         Map<String, String> properties = new HashMap<>(MEMBER);
         properties.put(ConsumerConfig.SHARE_ACKNOWLEDGEMENT_MODE_CONFIG, "explicit");
         properties.putAll(overrides);
-        Map<String, Object> all = merged(bootstrapServers, clientId, CONSUMER);
-        all.putAll(properties);
+        Map<String, Object> all = merged(bootstrapServers, clientId, CONSUMER, properties);
         all.keySet().removeAll(UNSUPPORTED_BY_SHARE_CONSUMERS);
         return Collections.unmodifiableMap(all);
     }
@@ -149,9 +155,7 @@ public final class ClientDefaults {
             properties.putAll(CLASSIC_MEMBER);
         }
         properties.putAll(overrides);
-        Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);
-        merged.putAll(properties);
-        return Collections.unmodifiableMap(merged);
+        return Collections.unmodifiableMap(merged(bootstrapServers, clientId, CONSUMER, properties));
     }
 
     /** Returns whether members with these overrides start at the log start offset if their group has no offset. */
@@ -186,8 +190,7 @@ public final class ClientDefaults {
     /** Returns the properties of a producer. Overrides take precedence, except over {@code acks} if it is present. */
     public static Map<String, Object> producer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<Acks> acks) {
-        Map<String, Object> merged = merged(bootstrapServers, clientId, PRODUCER);
-        merged.putAll(overrides);
+        Map<String, Object> merged = merged(bootstrapServers, clientId, PRODUCER, overrides);
         acks.ifPresent(value -> merged.put(ProducerConfig.ACKS_CONFIG, value.json()));
         return Collections.unmodifiableMap(merged);
     }
@@ -198,9 +201,8 @@ public final class ClientDefaults {
      */
     public static Map<String, Object> consumer(
             String bootstrapServers, String clientId, Map<String, String> overrides, Optional<String> rack) {
-        Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER);
-        rack.ifPresent(value -> merged.put(ConsumerConfig.CLIENT_RACK_CONFIG, value));
-        merged.putAll(overrides);
+        Map<String, Object> merged = merged(bootstrapServers, clientId, CONSUMER, overrides);
+        rack.ifPresent(value -> merged.putIfAbsent(ConsumerConfig.CLIENT_RACK_CONFIG, value));
         merged.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         merged.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         merged.remove(ConsumerConfig.SHARE_ACQUIRE_MODE_CONFIG);
@@ -258,6 +260,9 @@ public final class ClientDefaults {
             Map<String, String> overrides, ConfigDef definition, List<Map<String, ?>> tuned) {
         Map<String, Object> defaults = definition.defaultValues();
         Map<String, String> properties = new HashMap<>(overrides);
+        // Kafka's default for the maximum is the backoff itself, if that is set.
+        Optional.ofNullable(overrides.get(CommonClientConfigs.RECONNECT_BACKOFF_MS_CONFIG))
+                .ifPresent(ms -> properties.putIfAbsent(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, ms));
         tuned.stream()
                 .flatMap(group -> group.keySet().stream())
                 .filter(name -> !REQUIRED.contains(name))
@@ -265,11 +270,20 @@ public final class ClientDefaults {
         return properties;
     }
 
-    private static Map<String, Object> merged(String bootstrapServers, String clientId, Map<String, Object> defaults) {
+    private static Map<String, Object> merged(
+            String bootstrapServers, String clientId, Map<String, Object> defaults, Map<String, String> overrides) {
         Map<String, Object> merged = new HashMap<>(COMMON);
         merged.putAll(defaults);
         merged.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         merged.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
+        // A default maximum must not shorten a time that the user has set.
+        MAXIMUMS.forEach((initial, maximum) -> {
+            String ms = overrides.getOrDefault(initial, "").strip();
+            if (ms.matches("\\d{1,18}") && Long.parseLong(ms) > Long.parseLong(String.valueOf(COMMON.get(maximum)))) {
+                merged.put(maximum, ms);
+            }
+        });
+        merged.putAll(overrides);
         return merged;
     }
 }

@@ -83,4 +83,14 @@ class ClientDefaultsTest {
                 ClientDefaults.consumer(NOBODY, "f", kept, Optional.empty()),
                 ClientDefaults.finalReader(NOBODY, "f", written));
     }
+
+    @Test
+    void aDefaultMaximumDoesNotShortenAWrittenBackoff() {
+        Map<String, String> written = Map.of("retry.backoff.ms", "900", "reconnect.backoff.ms", "10");
+
+        Map<String, Object> producer = ClientDefaults.producer(NOBODY, "p", written, Optional.empty());
+
+        assertEquals("900", producer.get("retry.backoff.max.ms"));
+        assertEquals(500, producer.get("reconnect.backoff.max.ms"));
+    }
 }

@@ -179,8 +179,10 @@ final class HuntCommand implements Callable<Integer> {
         if (TrustPolicy.isResult(Path.of(source))) {
             trust.policy().require(Path.of(source), text, Privileges.of(read));
         }
-        ScenarioOverrides.printWarnings(read);
-        return read;
+        // The properties of the command line are defaults of the topics too.
+        Scenario overridden = ScenarioFile.parse(source, text, cluster -> cluster.overriding(NameValue.map(properties)));
+        ScenarioOverrides.printWarnings(overridden);
+        return read.withTopics(overridden.topics());
     }
 
     private HuntSettings settings(ClusterRuntime chosen, Optional<Scenario> base) {

@@ -38,7 +38,7 @@ public record KafkaDefinitions(Map<String, Optional<String>> defaults) {
 
     /**
      * One line per setting: the group, the name and, if there is one, the default, separated by tabs. Further groups
-     * belong to {@link KafkaValues}.
+     * belong to {@link KafkaValues} and {@link InheritedSetting}.
      */
     static final String RESOURCE = "kafka-settings.tsv";
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
@@ -139,9 +140,10 @@ public record Scenario(
             return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security);
         }
 
-        /** Returns a copy with additional node properties, which override those of the same name. */
+        /** Returns a copy with additional node properties, which override those of the same name or meaning. */
         public ClusterSettings overriding(Map<String, String> overrides) {
             Map<String, String> all = new HashMap<>(properties);
+            overrides.keySet().forEach(name -> InheritedSetting.preferredTo(name).forEach(all::remove));
             all.putAll(withNodeIds(overrides));
             return withProperties(all);
         }

@@ -85,7 +85,7 @@ public final class ScenarioFile {
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
         Duration timeLimit = errors.read(() -> file.duration("time-limit")).orElse(NO_TIME_LIMIT);
-        ClusterNames names = names(TopicSpec.partitionsOf(topicList, required), workload, cluster);
+        ClusterNames names = names(TopicSpec.partitionsOf(topicList, required, cluster), workload, cluster);
         var faults = Optional.ofNullable(file.byKey().get("faults"))
                 .flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
         var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));

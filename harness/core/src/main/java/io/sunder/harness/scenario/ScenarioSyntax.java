@@ -99,7 +99,7 @@ public final class ScenarioSyntax {
             key(
                     "topics",
                     new ListSyntax(TopicSpec.SYNTAX, 1),
-                    "The topics. The default is orders, with 2 partitions, 3 replicas and min.insync.replicas 2."),
+                    "The topics. The default is orders, with 2 partitions, 3 replicas and min.insync.replicas 2, unless 'properties' give other defaults."),
             key("workload", WorkloadParser.SYNTAX, "The clients, and what they do.")
                     .withSynonyms("load", "clients"),
             key("faults", ScheduleReader.SYNTAX, "The faults to inject.").withSynonyms("schedule", "steps", "toxics"),

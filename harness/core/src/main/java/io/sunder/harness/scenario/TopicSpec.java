@@ -2,6 +2,8 @@ package io.sunder.harness.scenario;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.harness.broker.metadata.DynamicSettings;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.io.yaml.ListSyntax;
@@ -44,9 +46,9 @@ public record TopicSpec(
 
     static final MappingSyntax SYNTAX = MappingSyntax.of(
             key("name", NAME, "The topic's name.").required(),
-            key("partitions", ScalarSyntax.integer(1, 1_000), "The number of partitions.")
+            key("partitions", ScalarSyntax.integer(1, 1_000), "The number of partitions; overrides num.partitions.")
                     .orElse(1),
-            key("replication-factor", ScalarSyntax.integer(1, 99), "The number of replicas of each partition.")
+            key("replication-factor", ScalarSyntax.integer(1, 99), "The number of replicas of each partition; overrides default.replication.factor.")
                     .orElse(3)
                     .withSynonyms("replication", "rf"),
             key(
@@ -57,16 +59,13 @@ public record TopicSpec(
                     .withSynonyms("properties", "settings"),
             key("existing", ScalarSyntax.BOOLEAN, "Whether the topic is already present in an existing cluster."));
 
-    private static final TopicSpec DEFAULT_TOPIC =
-            new TopicSpec("orders", 2, 3, List.of(), Map.of("min.insync.replicas", "2"));
+    /** The node property with the default number of partitions. */
+    public static final String DEFAULT_PARTITIONS = "num.partitions";
 
-    /** Maps broker properties to the topic settings for which they are the default. */
-    private static final Map<String, String> INHERITED = Map.of(
-            "min.insync.replicas", "min.insync.replicas",
-            "unclean.leader.election.enable", "unclean.leader.election.enable",
-            "log.cleanup.policy", "cleanup.policy",
-            "log.retention.ms", "retention.ms",
-            "log.retention.bytes", "retention.bytes");
+    /** The node property with the default replication factor. */
+    public static final String DEFAULT_REPLICAS = "default.replication.factor";
+
+    private static final String DEFAULT_NAME = "orders";
 
     /** Defines a topic that the run creates. */
     public TopicSpec(
@@ -135,7 +134,7 @@ public record TopicSpec(
     static List<TopicSpec> parse(
             YamlValue root, Optional<YamlValue> list, List<String> required, ClusterSettings cluster) {
         if (list.isEmpty() && required.isEmpty()) {
-            return List.of(DEFAULT_TOPIC.fitting(cluster, root));
+            return List.of(unlisted(DEFAULT_NAME, cluster).fitting(cluster, root));
         }
         ParseErrors errors = new ParseErrors();
         List<TopicSpec> topics = new ArrayList<>();
@@ -148,35 +147,73 @@ public record TopicSpec(
             });
         }
         errors.throwAny();
-        int replicas = Math.min(DEFAULT_TOPIC.replicationFactor, cluster.brokers());
-        unlisted(required, topics).forEach(topic -> topics.add(topic.withReplicationFactor(replicas)));
+        unlisted(required, topics, cluster).forEach(topic -> topics.add(topic.fitting(cluster, root)));
         return topics;
     }
 
     /** Returns a topic like the default one for each required name that is not listed. */
-    private static List<TopicSpec> unlisted(List<String> required, List<TopicSpec> listed) {
+    private static List<TopicSpec> unlisted(List<String> required, List<TopicSpec> listed, ClusterSettings cluster) {
         return required.stream()
                 .filter(name -> listed.stream().noneMatch(topic -> topic.name.equals(name)))
-                .map(name -> new TopicSpec(
-                        name,
-                        DEFAULT_TOPIC.partitions,
-                        DEFAULT_TOPIC.replicationFactor,
-                        List.of(),
-                        DEFAULT_TOPIC.config))
+                .map(name -> unlisted(name, cluster))
                 .toList();
     }
 
+    /** Returns a topic with Sunder's defaults, wherever the node properties give none. */
+    private static TopicSpec unlisted(String name, ClusterSettings cluster) {
+        int partitions = count(cluster, DEFAULT_PARTITIONS).orElse(2);
+        int replicas = count(cluster, DEFAULT_REPLICAS).orElse(Math.min(3, cluster.brokers()));
+        Map<String, String> config = Map.of("min.insync.replicas", Integer.toString(Math.min(2, replicas)));
+        return new TopicSpec(name, partitions, replicas, List.of(), config).inheriting(cluster.properties());
+    }
+
+    /** Returns a copy that inherits its minimum ISR and its election setting, if node properties give them. */
+    public TopicSpec inheriting(Map<String, String> properties) {
+        Map<String, String> own = new HashMap<>(config);
+        properties.keySet().stream()
+                .map(ClusterSpec::name)
+                .filter(List.of("min.insync.replicas", "unclean.leader.election.enable")::contains)
+                .forEach(own::remove);
+        return withConfig(own);
+    }
+
+    /** Returns a property of the first controller, which applies the defaults of topics, if it is from 1 to 1,000. */
+    private static Optional<Integer> count(ClusterSettings cluster, String property) {
+        Map<String, String> all = cluster.properties();
+        String value = all.getOrDefault(property + "@101", all.getOrDefault(property, "")).strip();
+        return value.matches("[1-9]\\d{0,2}|1000") ? Optional.of(Integer.valueOf(value)) : Optional.empty();
+    }
+
+    private static int partitionCount(Entries topic, ClusterSettings cluster) {
+        if (topic.has("partitions")) {
+            return topic.integer("partitions");
+        }
+        return topic.has("replicas")
+                ? topic.required("replicas").list().size()
+                : count(cluster, DEFAULT_PARTITIONS).orElse(topic.integer("partitions"));
+    }
+
+    private static int replicaCount(Entries topic, boolean ofApplication, ClusterSettings cluster) {
+        int factor = topic.integer("replication-factor");
+        if (topic.has("replication-factor")) {
+            return factor;
+        }
+        return topic.has("replicas")
+                ? topic.required("replicas").list().get(0).list().size()
+                : count(cluster, DEFAULT_REPLICAS).orElse(ofApplication ? Math.min(factor, cluster.brokers()) : factor);
+    }
+
     /** Returns the partitions of the {@code topics}, even if other keys are invalid; empty if they are unknown. */
-    static List<String> partitionsOf(Optional<YamlValue> list, List<String> required) {
+    static List<String> partitionsOf(Optional<YamlValue> list, List<String> required, ClusterSettings cluster) {
         return new ParseErrors()
                 .read(() -> list.map(YamlValue::list)
                         .map(items -> items.stream()
                                 .map(SYNTAX::entries)
                                 .map(topic -> new TopicSpec(
-                                        topic.text("name"), topic.integer("partitions"), 1, List.of(), Map.of())))
-                        .orElse(required.isEmpty() ? Stream.of(DEFAULT_TOPIC) : Stream.empty())
+                                        topic.text("name"), partitionCount(topic, cluster), 1, List.of(), Map.of())))
+                        .orElse(required.isEmpty() ? Stream.of(unlisted(DEFAULT_NAME, cluster)) : Stream.empty())
                         .toList())
-                .map(listed -> Stream.concat(listed.stream(), unlisted(required, listed).stream())
+                .map(listed -> Stream.concat(listed.stream(), unlisted(required, listed, cluster).stream())
                         .flatMap(TopicSpec::partitionNames)
                         .toList())
                 .orElse(List.of());
@@ -203,10 +240,8 @@ public record TopicSpec(
         Entries topic = SYNTAX.entries(item);
         TopicSpec spec = new TopicSpec(
                 topic.text("name"),
-                topic.integer("partitions"),
-                topic.has("replication-factor") || topic.has("replicas") || !ofApplication
-                        ? topic.integer("replication-factor")
-                        : Math.min(topic.integer("replication-factor"), cluster.brokers()),
+                partitionCount(topic, cluster),
+                replicaCount(topic, ofApplication, cluster),
                 List.of(),
                 errors.read(() -> topic.find("config").map(YamlValue::strings).orElse(Map.of()))
                         .orElse(Map.of()),
@@ -246,13 +281,7 @@ public record TopicSpec(
 
     /** Rejects a malformed value in a setting that determines the contract. */
     private TopicSpec withValidGuarantees(ClusterSettings cluster, YamlValue at) {
-        Map<String, String> effective = new HashMap<>();
-        INHERITED.forEach((property, topicSetting) -> {
-            String value = cluster.properties().get(property);
-            if (value != null) {
-                effective.put(topicSetting, value);
-            }
-        });
+        Map<String, String> effective = new HashMap<>(DynamicSettings.inherited(cluster.properties()));
         effective.putAll(config);
         try {
             TopicGuarantees.of(replicationFactor, effective);

@@ -69,6 +69,7 @@ class KafkaDefinitionsIT {
             Class<?> topic = kafka.loadClass("org.apache.kafka.storage.internals.log.LogConfig");
             lines.addAll(lines("topic", topic.getMethod("configKeys").invoke(null), kafka));
             lines.addAll(topicTypes(topic.getMethod("configKeys").invoke(null)));
+            lines.addAll(synonyms(kafka.loadClass("org.apache.kafka.server.config.ServerTopicConfigSynonyms")));
             lines.addAll(metadataLevels(kafka.loadClass("org.apache.kafka.server.common.MetadataVersion")));
         } finally {
             Thread.currentThread().setContextClassLoader(own);
@@ -86,6 +87,21 @@ class KafkaDefinitionsIT {
             Matcher choices = Pattern.compile("\\[(\\w+(, \\w+)+)]").matcher(validator);
             lines.add("topic-type\t" + entry.getKey() + "\t"
                     + key.getClass().getField("type").get(key) + (choices.matches() ? "\t" + choices.group(1) : ""));
+        }
+        return lines;
+    }
+
+    /** Omits the interval of the flush scheduler, which also has an effect of its own. */
+    private static List<String> synonyms(Class<?> table) throws ReflectiveOperationException {
+        List<String> lines = new ArrayList<>();
+        Object byTopicSetting = table.getField("ALL_TOPIC_CONFIG_SYNONYMS").get(null);
+        for (Map.Entry<?, ?> entry : new TreeMap<>((Map<?, ?>) byTopicSetting).entrySet()) {
+            List<String> names = new ArrayList<>();
+            for (Object synonym : (List<?>) entry.getValue()) {
+                names.add((String) synonym.getClass().getMethod("name").invoke(synonym));
+            }
+            names.remove("log.flush.scheduler.interval.ms");
+            lines.add("topic-synonyms\t" + entry.getKey() + "\t" + String.join(",", names));
         }
         return lines;
     }

@@ -107,16 +107,8 @@ final class TestSettings {
     private static String text(SunderTest annotation, String test) {
         if (annotation.scenario().isEmpty()) {
             String settings = annotation.settings().stripIndent();
-            int replicas = annotation.brokers() == 0 ? 3 : Math.min(3, annotation.brokers());
-            // Defaults follow the test's own lines, so that errors in those lines keep their line numbers.
-            return settings
-                    + "\n"
-                    + unlessIn(settings, "name", directoryName(test))
-                    + unlessIn(
-                            settings,
-                            "topics",
-                            "[{name: orders, partitions: 2, replication-factor: " + replicas
-                                    + ", config: {min.insync.replicas: " + Math.min(2, replicas) + "}}]");
+            // The name follows the test's own lines, so that errors in those lines keep their line numbers.
+            return settings + "\n" + unlessIn(settings, "name", directoryName(test));
         }
         if (!annotation.settings().isEmpty()) {
             throw new ExtensionConfigurationException("@SunderTest of " + test

@@ -321,7 +321,10 @@ final class EpisodeGenerator implements Episodes {
                 episode.cluster()
                         .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
                         .overriding(settings.properties()),
-                episode.topics(),
+                // An unreplicated topic must keep its minimum ISR of 1.
+                episode.topics().stream()
+                        .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
+                        .toList(),
                 episode.workload(),
                 limits,
                 seed,
