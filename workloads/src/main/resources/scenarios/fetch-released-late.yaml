@@ -10,7 +10,6 @@ topics:
   - {name: orders, partitions: 2, replication-factor: 2, config: {min.insync.replicas: 1}}
 properties:
   leader.imbalance.check.interval.seconds: 1
-  leader.imbalance.per.broker.percentage: 0
   replica.lag.time.max.ms: 10000
   replica.socket.timeout.ms: 30000
   controller.socket.timeout.ms: 30000

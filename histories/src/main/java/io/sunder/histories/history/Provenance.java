@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param claims the {@linkplain Claim#words words} of the scenario's claim
  * @param settings the settings that differ from Kafka's defaults
  * @param simulated whether the programs ran in the simulator, and not on real nodes
+ * @param warnings the ways in which the run may differ from its scenario, such as a setting that is not in effect
  */
 public record Provenance(
         String sunder,
@@ -29,7 +30,8 @@ public record Provenance(
         List<String> defects,
         List<String> claims,
         List<ChangedSetting> settings,
-        boolean simulated) {
+        boolean simulated,
+        List<String> warnings) {
     static final String SIMULATION = "simulation";
 
     public Provenance {
@@ -37,6 +39,7 @@ public record Provenance(
         defects = List.copyOf(defects);
         claims = List.copyOf(claims);
         settings = List.copyOf(settings);
+        warnings = List.copyOf(warnings);
     }
 
     /**

@@ -33,6 +33,7 @@ public final class ProvenanceJson {
                 .forEach(target -> node.withArrayProperty("upgrades").add(target));
         put(node.putObject("client"), provenance.client()).put("built-in", provenance.builtInClient());
         provenance.defects().forEach(node.putArray("defects")::add);
+        provenance.warnings().forEach(text -> node.withArrayProperty("warnings").add(text));
         ObjectNode claims = node.putObject("claims");
         provenance.claims().stream()
                 .map(word -> word.split("=", 2))
@@ -78,7 +79,8 @@ public final class ProvenanceJson {
                 texts(node.path("defects")),
                 claims,
                 settings(node.path("settings")),
-                text(node.path("runtime")).equals(Optional.of(Provenance.SIMULATION))));
+                text(node.path("runtime")).equals(Optional.of(Provenance.SIMULATION)),
+                texts(node.path("warnings"))));
     }
 
     private static Software software(JsonNode node) {

@@ -149,6 +149,7 @@ final class CampaignOutput implements TrialListener {
                         + result.reason().lines().findFirst().orElse(""))
                 .toList();
         summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_CASES);
+        summary.addAll(Rank.ESSENTIAL, "warning", report.warnings(), MAX_LISTED_CASES);
         // An unfinished shard of a hunt counts as a case, even if its first episode has a result.
         int notRun = Math.max(
                 report.plan().notRun(report.results()).size(),

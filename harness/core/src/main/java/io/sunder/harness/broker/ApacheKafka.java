@@ -46,6 +46,12 @@ public sealed interface ApacheKafka extends JvmTarget {
         return Optional.empty();
     }
 
+    /** Returns the version that Kafka has logged at startup. */
+    static Optional<String> loggedVersion(String log) {
+        Matcher line = Pattern.compile("Kafka version: (\\S{1,64})").matcher(log);
+        return line.find() ? Optional.of(line.group(1)) : Optional.empty();
+    }
+
     /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
         String name = FetchedKafka.clientsName(version);
@@ -209,6 +215,14 @@ public sealed interface ApacheKafka extends JvmTarget {
         @Override
         public boolean isIdentified() {
             return !version.endsWith("-SNAPSHOT");
+        }
+
+        /** Throws {@link ClusterException} if a node has logged another version, as it does in another release's image. */
+        public void requireVersion(String logged, String node) {
+            if (!logged.equals(version)) {
+                throw new ClusterException("the target is " + this + ", but " + node + " runs Kafka " + logged
+                        + "; use an image of " + version + ", or the target kafka:" + logged);
+            }
         }
 
         private static void requireKRaft(String version) {

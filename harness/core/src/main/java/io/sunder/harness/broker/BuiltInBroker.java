@@ -27,6 +27,7 @@ public record BuiltInBroker() implements JvmTarget {
     /** The settings that the built-in broker has in addition to Kafka's. */
     private static final Set<String> OWN_SETTINGS = Set.of(
             DEFECT_PROPERTY,
+            "leader.imbalance.per.broker.percentage",
             "sunder.cluster.id",
             "sunder.metrics.address",
             "sunder.metrics.port",

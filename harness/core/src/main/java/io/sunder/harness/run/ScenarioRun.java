@@ -143,7 +143,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         Observer observer = setup.observer();
         RunPart parts = new RunParts();
         TopicContracts initial = setup.prepare(parts, clients.hello());
-        Provenance provenance = RunProvenance.of(run.settings(), setup.describeNodes(), clients.hello());
+        Provenance provenance = RunProvenance.of(run.settings(), setup.describeNodes(initial), clients.hello());
         HistoryHeader header = RunHeader.of(initial.scenario(), run.directory(), initial.settings(), provenance);
         controller.skipToEnd();
         long traceBytes = (long) run.scenario().limits().traceMb() << 20;

@@ -129,7 +129,7 @@ public class ValidationTest {
         assertThatThrownBy(() -> TopicSetup.requireApis(txn, api -> false, true))
                 .hasMessageContainingAll(
                         "needs transactions", "needs groups", "needs idempotent producers", "needs ElectLeaders");
-        assertThatThrownBy(() -> TopicSetup.replicated(txn, key -> List.of(1), note -> {}))
+        assertThatThrownBy(() -> TopicSetup.replicated(txn, key -> List.of(1)))
                 .hasMessageContaining("'f1' (kill) needs replication");
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.lang.reflect.Method;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -260,13 +262,16 @@ final class SunderExtension
 
     /** A test that passes still says what was not checked. Few tools show entries, so warnings are also printed. */
     private static void publish(Verdict verdict, ExtensionContext context) {
-        String summary = VerdictText.summary(verdict, false);
+        String summary = VerdictText.summary(verdict, false)
+                + verdict.warnings().stream()
+                        .map(warning -> "warning: " + Printable.line(warning) + "\n")
+                        .collect(Collectors.joining());
         context.publishReportEntry("sunder.result", summary);
         boolean expectsClients = annotation(context).clientTopics().length > 0;
         boolean clientsUntested = verdict.clients().stream()
                 .anyMatch(own ->
                         own.missedFaults() || (expectsClients && own.checked().isEmpty()));
-        if (verdict.guarantees().hasAllowedDamage() || clientsUntested) {
+        if (verdict.guarantees().hasAllowedDamage() || clientsUntested || !verdict.warnings().isEmpty()) {
             System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }

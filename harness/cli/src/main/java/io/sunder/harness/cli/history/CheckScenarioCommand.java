@@ -8,6 +8,7 @@ import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.Privileges;
+import io.sunder.harness.run.plan.RequestComparison;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.scenario.RecordedSchedule;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "scenario",
         description = {
             "Reports errors in scenario files, with line and column, without running them.",
-            "It warns of link faults that would miss the partition that they name, and of unused remote storage.",
+            "It warns of link faults that would miss the partition that they name, of unused remote storage, and of unknown or shadowed settings.",
             "It also lists the commands, programs, images and servers that each scenario uses."
         },
         footer = {
@@ -71,6 +72,8 @@ final class CheckScenarioCommand implements Callable<Integer> {
         }
         Validation.require(settings);
         ScenarioOverrides.printWarnings(settings.scenario());
+        RequestComparison.beforeStart(settings)
+                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + source + ": " + warning)));
         return RecordedSchedule.isRecorded(source, text)
                 ? ScheduleFile.privileges(RecordedSchedule.read(source, text))
                 : Privileges.of(settings.scenario());

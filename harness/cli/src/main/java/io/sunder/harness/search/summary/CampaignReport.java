@@ -167,6 +167,11 @@ public record CampaignReport(
         return TestedSummary.of(results).programs();
     }
 
+    /** Returns the ways in which runs may differ from their scenarios, such as settings that were not in effect. */
+    public List<String> warnings() {
+        return TestedSummary.of(results).warnings();
+    }
+
     /** Returns a table for the terminal, with a heading and one row per scenario. */
     public String table() {
         List<ScenarioResults> rows = ScenarioResults.of(results);

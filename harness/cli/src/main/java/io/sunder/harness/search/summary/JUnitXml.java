@@ -129,6 +129,9 @@ public final class JUnitXml {
         for (String line : findings.lines()) {
             xml.writeCharacters(sanitize(line + "\n"));
         }
+        for (String line : tested.warnings()) {
+            xml.writeCharacters(sanitize("warning: " + line + "\n"));
+        }
         for (String line : tested.programs()) {
             xml.writeCharacters(sanitize("tested: " + line + "\n"));
         }

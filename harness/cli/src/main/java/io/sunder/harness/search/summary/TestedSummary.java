@@ -10,14 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * What a set of trials tested. The template {@code campaign.html} reads the components.
  *
  * @param programs one line for each combination of broker, client, planted defects and claims
  * @param settings one line for each setting that differs from Kafka's defaults
+ * @param warnings one line for each way in which runs may differ from their scenarios
  */
-record TestedSummary(List<String> programs, List<String> settings) {
+record TestedSummary(List<String> programs, List<String> settings, List<String> warnings) {
     private static final int MAX_NAMED_SCENARIOS = 3;
 
     /** Summarizes results. A line that does not hold for all of their scenarios names those for which it does. */
@@ -26,7 +28,8 @@ record TestedSummary(List<String> programs, List<String> settings) {
                 lines(results, tested -> List.of(tested.describe())),
                 lines(results, TestedSummary::settings).stream()
                         .sorted(Comparator.naturalOrder())
-                        .toList());
+                        .toList(),
+                lines(results, Provenance::warnings));
     }
 
     private static List<String> settings(Provenance tested) {
@@ -102,7 +105,9 @@ record TestedSummary(List<String> programs, List<String> settings) {
             return "";
         }
         // Markdown renders indented lines as code, so they need no escaping.
-        return "### Tested\n\n" + String.join("\n", programs).indent(4) + "\n<details><summary>" + settings.size()
+        return "### Tested\n\n" + String.join("\n", programs).indent(4)
+                + warnings.stream().map(line -> "    warning: " + line + "\n").collect(Collectors.joining())
+                + "\n<details><summary>" + settings.size()
                 + " settings differ from Kafka's defaults</summary>\n\n"
                 + String.join("\n", settings).indent(4) + "\n</details>\n\n";
     }

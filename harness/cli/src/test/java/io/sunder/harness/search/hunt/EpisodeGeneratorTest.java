@@ -14,7 +14,9 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.run.plan.RequestComparison;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -58,10 +60,19 @@ class EpisodeGeneratorTest {
 
     private static EpisodeGenerator generator(
             String target, ClusterRuntime runtime, FeatureChoice features, String... faults) {
+        return generator(target, Map.of(), runtime, features, faults);
+    }
+
+    private static EpisodeGenerator generator(
+            String target,
+            Map<String, String> properties,
+            ClusterRuntime runtime,
+            FeatureChoice features,
+            String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 target,
                 List.of(),
-                Map.of(),
+                properties,
                 List.of(faults),
                 features,
                 Duration.ZERO,
@@ -262,5 +273,18 @@ class EpisodeGeneratorTest {
                 .hasMessageStartingWith("--fault 'pause: <1|2|7>': ")
                 .hasMessageContaining("pause: 7");
         assertThatThrownBy(() -> generator("pause: 1, for: 2s")).hasMessageContaining("the hunt chooses it");
+    }
+
+    @Test
+    void everySettingOfAnEpisodeAndOfItsUserIsInEffect() {
+        EpisodeGenerator generator =
+                generator("kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
+        Set<String> warnings = new TreeSet<>();
+        for (int i = 1; i <= 500; i++) {
+            Scenario scenario = generator.scenario(generator.draw(40 * i, draws), "t", i);
+            warnings.addAll(RequestComparison.beforeStart(ScheduleFile.replaySettings(Map.of(), scenario, "name: s", Path.of(""))));
+        }
+
+        assertThat(warnings).isEmpty();
     }
 }

@@ -33,7 +33,8 @@ class TestedSummaryTest {
                 List.of(defects),
                 List.of("acks=all"),
                 List.of(new ChangedSetting("broker", "num.io.threads", "2", Optional.of("8"), false)),
-                false);
+                false,
+                List.of("log.roll.hours is not in effect"));
         return new TrialResult(
                 new TrialKey(scenario, 1),
                 Status.VALID,
@@ -64,7 +65,7 @@ class TestedSummaryTest {
                         Files.readString(stepSummary)))
                 .allSatisfy(text -> assertThat(text)
                         .contains("kafka 4.3.1", "KIP-101", "sarama 1.62", "claims acks", "Sunder 7.7.7")
-                        .contains("num.io.threads", "(Kafka: 8)"));
+                        .contains("num.io.threads", "(Kafka: 8)", "log.roll.hours is not in effect"));
     }
 
     @Test

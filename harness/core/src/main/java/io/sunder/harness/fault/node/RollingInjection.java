@@ -1,5 +1,6 @@
 package io.sunder.harness.fault.node;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.Administrator;
@@ -105,11 +106,11 @@ final class RollingInjection extends NodeInjection {
         Target now = cluster.node(id).incarnation().target();
         Optional<String> versionLine = log.first(line -> line.contains(VERSION_LOG_PREFIX));
         boolean changed = now.equals(upgradeTarget.get()) && !now.equals(before);
-        boolean agrees = now.expectedVersion()
-                .map(version -> versionLine
-                        .filter(line -> line.contains(VERSION_LOG_PREFIX + version))
-                        .isPresent())
-                .orElse(true);
+        Optional<String> logged = versionLine.flatMap(ApacheKafka::loggedVersion);
+        if (now instanceof ApacheKafka.Release release) {
+            logged.ifPresent(version -> release.requireVersion(version, "node " + id));
+        }
+        boolean agrees = now.expectedVersion().isEmpty() || now.expectedVersion().equals(logged);
         return changed && agrees
                 ? Optional.of(" of " + now + ", previously " + before
                         + versionLine.map(line -> " (it logged: " + line + ")").orElse(""))

@@ -3,7 +3,6 @@ package io.sunder.harness.run.admin;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.admin.KafkaAdministrator;
-import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
@@ -136,28 +135,13 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Returns a warning for each node property that Kafka does not recognize. Kafka ignores such properties silently, so
-     * the run would not test what the scenario says. They are not errors, because a plug-in may read them.
-     *
-     * @param configured the property names in the scenario; {@code name@3} applies to node 3 only
-     * @param entries a broker's configuration. Unrecognized properties have the type UNKNOWN. If all entries do, the
-     *     broker does not report types at all.
+     * Returns, for each name in a broker's configuration, whether the broker defines that setting. Others have the type
+     * UNKNOWN. If all do, the broker reports no types, and the result is empty.
      */
-    public static List<String> unknownPropertyWarnings(Collection<String> configured, Collection<ConfigEntry> entries) {
-        List<String> known = entries.stream()
-                .filter(entry -> entry.type() != ConfigEntry.ConfigType.UNKNOWN)
-                .map(ConfigEntry::name)
-                .toList();
-        return known.isEmpty()
-                ? List.of()
-                : configured.stream()
-                        .map(name -> name.replaceFirst("@\\d+$", ""))
-                        .filter(name -> !name.startsWith("listener.name.") && !known.contains(name))
-                        .distinct()
-                        .sorted()
-                        .map(name -> "Kafka has no setting '" + name + "'; " + Suggestion.of(name, known)
-                                + "it is ignored unless a plug-in reads it")
-                        .toList();
+    public static Map<String, Boolean> defined(Collection<ConfigEntry> entries) {
+        Map<String, Boolean> defined = new HashMap<>();
+        entries.forEach(entry -> defined.put(entry.name(), entry.type() != ConfigEntry.ConfigType.UNKNOWN));
+        return defined.containsValue(true) ? defined : Map.of();
     }
 
     /** Returns the active controller, or empty if it cannot be determined promptly. */

@@ -69,7 +69,9 @@ public final class RunClients implements AutoCloseable {
             @Override
             public void ignored(String property) {
                 if (configured.remove(property)) {
-                    console.note("the client program ignores " + property);
+                    String warning = "the client program ignores " + property;
+                    console.note(warning);
+                    journal.ifPresent(open -> open.note(NoteKind.WARNING, List.of(warning)));
                 }
             }
         };

@@ -3,7 +3,6 @@ package io.sunder.harness.run.phase;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -14,6 +13,7 @@ import io.sunder.harness.run.observe.ClusterView;
 import io.sunder.harness.run.observe.InternalTopics;
 import io.sunder.harness.run.observe.Observer;
 import io.sunder.harness.run.plan.Mismatch;
+import io.sunder.harness.run.plan.RequestComparison;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunHeader;
 import io.sunder.harness.run.plan.RunProvenance.RunningNodes;
@@ -30,18 +30,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Creates the topics of a run on its started cluster, and finds out what that cluster really supports and uses. */
 public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer) {
+    private static final String UNCLEAN = TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG;
     private static final Duration TOPIC_POLL_INTERVAL = Duration.ofMillis(25);
     private static final Duration TOPIC_READY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -66,8 +68,11 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
             // Some brokers connect to each other only once they have a topic to replicate.
             bed.cluster().checkMesh();
         }
-        Scenario actual = replicated(scenario, view::replicas, run.console()::note);
+        Scenario actual = replicated(scenario, view::replicas);
         Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
+        RequestComparison.uncleanElections(run.settings().cluster())
+                .ifPresent(enabled -> scenario.topics().forEach(topic -> Objects.requireNonNull(configurations.get(topic.name()))
+                        .put(UNCLEAN, topic.config().getOrDefault(UNCLEAN, enabled.toString()))));
         boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
                 || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
         List<TopicSpec> internal =
@@ -119,14 +124,12 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
      *
      * @throws ScenarioException if a required fault targets a follower of an unreplicated topic
      */
-    public static Scenario replicated(
-            Scenario scenario, Function<String, List<Integer>> replicas, Consumer<String> notes) {
+    public static Scenario replicated(Scenario scenario, Function<String, List<Integer>> replicas) {
         List<TopicSpec> topics = new ArrayList<>();
         for (TopicSpec topic : scenario.topics()) {
             int actual = Math.max(1, replicas.apply(topic.name() + "-0").size());
             topics.add(actual == topic.replicationFactor() ? topic : topic.withReplicationFactor(actual));
             if (actual != topic.replicationFactor()) {
-                notes.accept(topic.name() + " has replication factor " + actual + ", not " + topic.replicationFactor());
                 Mismatch.refuse(
                         scenario,
                         scenario.faults().stream()
@@ -167,23 +170,18 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         return offsets;
     }
 
-    /** Reads a broker's configuration, and warns of the scenario's properties that the broker ignores. */
-    public RunningNodes describeNodes() {
+    /** Reads a broker's release and configuration, and compares them and the topics with the scenario. */
+    public RunningNodes describeNodes(TopicContracts actual) {
         Target target = bed.cluster().target();
-        Optional<NodeFiles> files = target.existingCluster().isPresent()
-                ? Optional.empty()
-                : Optional.of(bed.cluster().node(1).files());
-        if (target.jvm().isEmpty()) {
-            return new RunningNodes(files, bed.image(), KafkaDefinitions.BROKER, topics.brokerConfiguration());
-        }
-        Collection<ConfigEntry> entries = admin.brokerConfiguration();
-        ClusterAdmin.unknownPropertyWarnings(
-                        run.scenario().cluster().properties().keySet(), entries)
-                .forEach(run.console()::note);
+        Collection<ConfigEntry> entries = target.jvm().isPresent() ? admin.brokerConfiguration() : List.of();
+        Map<String, String> configuration = target.jvm().isPresent() ? Map.of() : topics.brokerConfiguration();
+        String log = target.existingCluster().isPresent() ? "" : bed.cluster().node(1).files().logHead();
+        List<String> warnings =
+                new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries)).compare(log, bed.image());
         KafkaDefinitions defaults = target instanceof ApacheKafka
                 ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
                 : KafkaDefinitions.BROKER;
-        return new RunningNodes(files, bed.image(), defaults, Map.of());
+        return new RunningNodes(log, bed.image(), defaults, configuration, warnings);
     }
 
     private ClusterView awaitTopics() throws InterruptedException {

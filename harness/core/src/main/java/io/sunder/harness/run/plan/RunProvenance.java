@@ -1,9 +1,9 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Provenance;
@@ -25,9 +25,7 @@ import org.apache.kafka.common.utils.internals.AppInfoParser;
 
 /** Determines what a run tests. */
 public final class RunProvenance {
-    /** The lines that Kafka logs at startup. They also identify a local build, and the contents of an image. */
-    private static final Pattern VERSION = Pattern.compile("Kafka version: (\\S{1,64})");
-
+    /** Kafka logs this line at startup. It also identifies a local build, and the contents of an image. */
     private static final Pattern COMMIT = Pattern.compile("Kafka commitId: (\\p{XDigit}{1,64})");
     private static final String MAVEN_DESCRIPTOR = "/META-INF/maven/io.sunder/sunder-core/pom.properties";
     private static final String KAFKA_CLIENTS = "kafka-clients";
@@ -37,19 +35,21 @@ public final class RunProvenance {
     /**
      * What is known about the nodes of a running cluster.
      *
-     * @param files the files of a broker that Sunder has started
+     * @param log the beginning of the log of a broker that Sunder has started; otherwise empty
      * @param image the brokers' container image
      * @param defaults the definitions of their settings
      * @param configuration the configuration that a broker reports
+     * @param warnings the result of the {@link RequestComparison}
      */
     public record RunningNodes(
-            Optional<NodeFiles> files,
+            String log,
             Optional<String> image,
             KafkaDefinitions defaults,
-            Map<String, String> configuration) {
+            Map<String, String> configuration,
+            List<String> warnings) {
         /** The nodes of a cluster that has not started. */
         public static final RunningNodes UNKNOWN =
-                new RunningNodes(Optional.empty(), Optional.empty(), KafkaDefinitions.BROKER, Map.of());
+                new RunningNodes("", Optional.empty(), KafkaDefinitions.BROKER, Map.of(), List.of());
     }
 
     /** Returns the version of Sunder. It is read from Maven's descriptor, because the JUnit jar has no manifest. */
@@ -83,7 +83,8 @@ public final class RunProvenance {
                 plantedDefects(settings),
                 scenario.claim().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
-                !settings.runtime().hasRealNodes());
+                !settings.runtime().hasRealNodes(),
+                nodes.warnings());
     }
 
     /** Released Kafka ignores the property that names the defects. */
@@ -96,10 +97,10 @@ public final class RunProvenance {
     }
 
     private static Software broker(Target target, RunningNodes nodes) {
-        String log = nodes.files().map(NodeFiles::logHead).orElse("");
+        String log = nodes.log();
         Optional<String> version = target.family().equals(BuiltInBroker.NAME)
                 ? Optional.of(sunderVersion())
-                : find(VERSION, log).or(target::expectedVersion);
+                : ApacheKafka.loggedVersion(log).or(target::expectedVersion);
         String build = Stream.of(
                         nodes.image().map(image -> "image " + image),
                         find(COMMIT, log).map(commit -> "commit " + commit),

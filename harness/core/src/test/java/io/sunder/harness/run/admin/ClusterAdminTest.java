@@ -20,18 +20,9 @@ class ClusterAdminTest {
     }
 
     @Test
-    void anUnknownPropertyIsReportedWithASuggestion() {
-        assertEquals(
-                List.of("Kafka has no setting 'replica.lag.time.mx.ms'; did you mean 'replica.lag.time.max.ms'?"
-                        + " it is ignored unless a plug-in reads it"),
-                ClusterAdmin.unknownPropertyWarnings(
-                        List.of("replica.lag.time.mx.ms", "replica.lag.time.max.ms@3"), List.of(LAG, MISSPELT)));
-    }
-
-    @Test
-    void aBrokerThatReportsNoTypesCausesNoWarnings() {
-        assertEquals(
-                List.of(), ClusterAdmin.unknownPropertyWarnings(List.of("replica.lag.time.mx.ms"), List.of(MISSPELT)));
+    void onlyABrokerThatReportsTypesShowsWhatItDefines() {
+        assertEquals(Map.of(LAG.name(), true, MISSPELT.name(), false), ClusterAdmin.defined(List.of(LAG, MISSPELT)));
+        assertEquals(Map.of(), ClusterAdmin.defined(List.of(MISSPELT)));
     }
 
     @Test

@@ -95,7 +95,7 @@ class RunProvenanceTest {
         NodeFiles files = new NodeFiles(directory);
         Files.writeString(files.log(), "INFO Kafka version: 4.5.0-SNAPSHOT (A)\nINFO Kafka commitId: 00ff (A)\n");
         KafkaDefinitions defaults = KafkaDefinitions.BROKER.with(Map.of("num.io.threads", Optional.of("2")));
-        var nodes = new RunningNodes(Optional.of(files), Optional.of("mine:1"), defaults, Map.of());
+        var nodes = new RunningNodes(files.logHead(), Optional.of("mine:1"), defaults, Map.of(), List.of());
 
         Provenance provenance = RunProvenance.of(settings(""), nodes, Optional.empty());
 
@@ -106,7 +106,7 @@ class RunProvenanceTest {
     @Test
     void anExistingClusterIsDescribedByTheConfigurationThatItReports() {
         var reported = Map.of("replica.lag.time.max.ms", "5", "num.io.threads", "8", "listeners", "A://b:1");
-        var nodes = new RunningNodes(Optional.empty(), Optional.empty(), KafkaDefinitions.BROKER, reported);
+        var nodes = new RunningNodes("", Optional.empty(), KafkaDefinitions.BROKER, reported, List.of());
 
         Provenance provenance = RunProvenance.of(settings("target: bootstrap:b:1"), nodes, Optional.empty());
 

@@ -42,9 +42,7 @@ final class WorkloadFeatures {
 
     /** The group is named after the topic, so that episodes on one cluster do not share it. */
     static EpisodeBuilder coordinated(EpisodeBuilder episode, String workload) {
-        return episode.startWorkload(workload, FEW_PARTITIONS)
-                .consumer("group.id", episode.topicName())
-                .consumer("heartbeat.interval.ms", 100);
+        return episode.startWorkload(workload, FEW_PARTITIONS).consumer("group.id", episode.topicName());
     }
 
     private static void followerReads(EpisodeBuilder episode) {
@@ -53,12 +51,14 @@ final class WorkloadFeatures {
 
     private static void group(EpisodeBuilder episode) {
         coordinated(episode, "group")
+                .consumer("heartbeat.interval.ms", 100)
                 .changeWorkload(
                         load -> load.with(Workload.CONSUMERS, 3).with(GroupWorkload.STAY, Duration.ofSeconds(3)));
     }
 
     private static void transactions(EpisodeBuilder episode) {
         coordinated(episode, "txn")
+                .consumer("heartbeat.interval.ms", 100)
                 .producer("transaction.timeout.ms", 6_000)
                 .changeWorkload(load -> load.with(Workload.PRODUCERS, 1)
                         .with(Workload.RATE, 90)

@@ -1,0 +1,263 @@
+package io.sunder.harness.run.plan;
+
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.broker.InheritedSetting;
+import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.broker.KafkaDefinitions;
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import org.apache.commons.lang3.math.NumberUtils;
+import org.apache.kafka.common.config.TopicConfig;
+
+/**
+ * Compares what a scenario requests with what runs. Another release is an error. A written setting that is unknown,
+ * shadowed or not in effect gets a warning, because Kafka ignores it silently. No warning contains a secret value.
+ */
+public final class RequestComparison {
+    private static final String MIN_ISR = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+    private static final String UNCLEAN = TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG;
+
+    /** The names that Kafka passes on to a listener or a plug-in. */
+    private static final Pattern DELEGATED =
+            Pattern.compile("(listener\\.name|config\\.providers|rsm\\.config|rlmm\\.config)\\..+");
+
+    /** The properties of elections, which a broker accepts and reports although only controllers use them. */
+    private static final Set<String> OF_CONTROLLERS = Set.of(
+            UNCLEAN,
+            "auto.leader.rebalance.enable",
+            "broker.session.timeout.ms",
+            "leader.imbalance.check.interval.seconds");
+
+    /** A default for another topic setting than these may be meant only for the internal topics. */
+    private static final Set<String> OF_USER_TOPICS =
+            Set.of(MIN_ISR, UNCLEAN, "cleanup.policy", "retention.ms", "retention.bytes");
+
+    /** A hunt sets these for a cluster that its episodes share, and some episodes override them on purpose. */
+    private static final Set<String> SEGMENT_TIMES = Set.of("log.roll.ms", "log.segment.delete.delay.ms");
+
+    private final Scenario scenario;
+    private final ClusterSpec cluster;
+    private final TopicContracts actual;
+    private final Map<String, Boolean> defined;
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /**
+     * Prepares a comparison with what the first broker reports.
+     *
+     * @param actual the topics as they exist
+     * @param defined whether the broker defines each name in its configuration; empty if that is unknown
+     */
+    public RequestComparison(RunSettings requested, TopicContracts actual, Map<String, Boolean> defined) {
+        this.scenario = requested.scenario();
+        this.cluster = requested.cluster();
+        this.actual = actual;
+        this.defined = defined;
+    }
+
+    /** Returns the warnings that need no running cluster. */
+    public static List<String> beforeStart(RunSettings requested) {
+        TopicContracts planned = new TopicContracts(requested.scenario(), RunHeader.EffectiveSettings.UNKNOWN);
+        return new RequestComparison(requested, planned, Map.of()).compareSettings();
+    }
+
+    /** Returns whether any controller enables unclean elections, if nodes differ, so that no broker can report it. */
+    public static Optional<Boolean> uncleanElections(ClusterSpec cluster) {
+        if (cluster.properties().keySet().stream().noneMatch(key -> key.startsWith(UNCLEAN + "@"))) {
+            return Optional.empty();
+        }
+        return cluster.nodes().stream()
+                .filter(node -> !node.isBroker())
+                .map(node -> same("true", cluster.propertiesOf(node).getOrDefault(UNCLEAN, "")))
+                .reduce(Boolean::logicalOr);
+    }
+
+    /**
+     * Returns all warnings. A local build always runs its own jars, so its version is not compared.
+     *
+     * @param log the beginning of the first broker's log
+     * @throws io.sunder.harness.io.files.ClusterException if that broker runs another release than the target
+     */
+    public List<String> compare(String log, Optional<String> image) {
+        if (cluster.target() instanceof ApacheKafka.Release release) {
+            String node = image.map(name -> "the image " + name).orElse("broker 1");
+            ApacheKafka.loggedVersion(log)
+                    .ifPresentOrElse(
+                            version -> release.requireVersion(version, node),
+                            () -> warnings.add(node + " has logged no version, so it may not run " + release));
+        }
+        return compareSettings();
+    }
+
+    private List<String> compareSettings() {
+        // The properties of an existing cluster are those of its clients.
+        if (cluster.target().existingCluster().isEmpty()) {
+            new TreeMap<>(scenario.cluster().properties())
+                    .forEach((key, value) -> compareProperty(ClusterSpec.name(key), value));
+        }
+        for (int i = 0; i < scenario.topics().size(); i++) {
+            compareTopic(scenario.topics().get(i), actual.scenario().topics().get(i));
+        }
+        compareClients(scenario.workload());
+        return List.copyOf(warnings);
+    }
+
+    private void compareProperty(String name, String value) {
+        if (ClusterSpec.isReserved(name)) {
+            return;
+        }
+        List<Node> nodes = cluster.nodes().stream()
+                .filter(node -> same(value, cluster.propertiesOf(node).getOrDefault(name, "")))
+                .toList();
+        Optional<String> preferred = InheritedSetting.preferredTo(name).stream()
+                .filter(other -> nodes.stream().allMatch(node -> cluster.propertiesOf(node).containsKey(other)))
+                .findFirst();
+        boolean likeKafka = cluster.target().jvm().isPresent();
+        if (likeKafka && !isDefined(name)) {
+            unknown(cluster.target().toString(), name, KafkaDefinitions.BROKER);
+        } else if (nodes.isEmpty()) {
+            notInEffect(name, "every node overrides it");
+        } else if (preferred.isPresent()) {
+            notInEffect(name + "=" + value, preferred.get() + " takes precedence");
+        } else if (likeKafka && OF_CONTROLLERS.contains(name) && nodes.stream().allMatch(Node::isBroker)) {
+            notInEffect(name + "=" + value, "it is set on brokers, but only controllers use it");
+        } else if (name.equals(TopicSpec.DEFAULT_REPLICAS)) {
+            compareDefault(name, value, TopicSpec::replicationFactor);
+        } else if (name.equals(TopicSpec.DEFAULT_PARTITIONS)) {
+            compareDefault(name, value, TopicSpec::partitions);
+        } else {
+            InheritedSetting.from(name).ifPresent(setting -> compareInherited(name, value, setting, nodes));
+        }
+    }
+
+    /** A setting may be meant for a release to which the nodes switch. A target without its jars has no names. */
+    private boolean isDefined(String name) {
+        if (name.equals(BuiltInBroker.DEFECT_PROPERTY)) {
+            return cluster.targets().stream().anyMatch(Target::mayPlantDefects);
+        }
+        if (defined.containsKey(name) && cluster.targets().size() == 1) {
+            return defined.get(name);
+        }
+        return KafkaDefinitions.BROKER.names().contains(name)
+                || cluster.targets().stream()
+                        .flatMap(target -> target.jvm().stream())
+                        .map(JvmTarget::settingNames)
+                        .anyMatch(names -> names.isEmpty() || names.contains(name));
+    }
+
+    private void compareDefault(String name, String value, ToIntFunction<TopicSpec> count) {
+        List<TopicSpec> topics = actual.scenario().topics();
+        if (topics.stream().noneMatch(topic -> same(value, Integer.toString(count.applyAsInt(topic))))) {
+            notInEffect(name + "=" + value, "the topic " + topics.get(0).name() + " has " + count.applyAsInt(topics.get(0)));
+        }
+    }
+
+    /** Warns if no topic has the value that some nodes give as its default. */
+    private void compareInherited(String name, String value, InheritedSetting setting, List<Node> nodes) {
+        boolean forInternalTopics = !OF_USER_TOPICS.contains(setting.name())
+                && !scenario.cluster().internalTopics(scenario.workload().kind()).isEmpty();
+        if (forInternalTopics || SEGMENT_TIMES.contains(name)) {
+            return;
+        }
+        // With eligible leader replicas (KIP-966), the controller's minimum ISR replaces that of every broker.
+        boolean fromController = name.equals(MIN_ISR) && actual.settings().eligibleLeaderReplicas();
+        boolean ofOtherBrokers = nodes.get(0).isBroker() && nodes.get(0).id() != 1 && !fromController;
+        boolean reported = !ofOtherBrokers && name.equals(setting.properties().get(0));
+        List<String> others = new ArrayList<>();
+        for (TopicSpec topic : scenario.topics()) {
+            String effective = (reported ? actual.initialConfiguration(topic) : topic.config()).get(setting.name());
+            if (effective == null || same(value, effective)) {
+                return;
+            }
+            others.add("the topic " + topic.name() + " has " + setting.name() + "=" + effective
+                    + (fromController && !topic.config().containsKey(name) ? ", the value of the controller" : ""));
+        }
+        notInEffect(name + "=" + value, others.get(0));
+    }
+
+    private void compareTopic(TopicSpec written, TopicSpec created) {
+        String owner = " of the topic " + written.name();
+        String replicas = "it has replication factor " + created.replicationFactor();
+        if (written.replicationFactor() != created.replicationFactor()) {
+            notInEffect("replication factor " + written.replicationFactor() + owner, replicas);
+        }
+        Map<String, String> effective = SecretSettings.masked(actual.initialConfiguration(written));
+        if (NumberUtils.toInt(effective.getOrDefault(MIN_ISR, "")) > created.replicationFactor()) {
+            notInEffect(MIN_ISR + "=" + effective.get(MIN_ISR) + owner, replicas);
+        }
+        // Other releases of Kafka have other topic settings, and reject unknown ones themselves.
+        boolean namesKnown = cluster.target().jvm().isPresent()
+                && cluster.target().expectedVersion().stream().allMatch(ApacheKafka.DEFAULT_VERSION::equals);
+        SecretSettings.masked(new TreeMap<>(written.config())).forEach((name, value) -> {
+            if (namesKnown && !KafkaDefinitions.TOPIC.names().contains(name)) {
+                unknown("a topic", name, KafkaDefinitions.TOPIC);
+            } else if (!same(value, effective.getOrDefault(name, value))) {
+                notInEffect(name + "=" + value + owner, "the cluster reports " + effective.get(name));
+            }
+        });
+    }
+
+    /** A client program has its own names, and reports those that it ignores. */
+    private void compareClients(WorkloadSettings workload) {
+        boolean builtIn = ClientChoice.program(scenario).isEmpty();
+        new TreeMap<>(workload.get(Workload.PRODUCER)).forEach((name, value) -> {
+            String used = workload.transactorProperties().getOrDefault(name, value).toString();
+            if (builtIn && !KafkaDefinitions.PRODUCER.names().contains(name)) {
+                unknown("the producer", name, KafkaDefinitions.PRODUCER);
+            } else if (!same(value, used) && !(name.equals("acks") && same(value, "-1"))) {
+                notInEffect(name + "=" + value, "transactions require " + name + "=" + used);
+            }
+        });
+        for (String name : new TreeSet<>(workload.get(Workload.CONSUMER).keySet())) {
+            if (builtIn && !KafkaDefinitions.CONSUMER.names().contains(name)) {
+                unknown("the consumer", name, KafkaDefinitions.CONSUMER);
+            } else if (!workload.consumerProperties().containsKey(name)) {
+                notInEffect(name, "it applies to none of the workload's consumers");
+            }
+        }
+    }
+
+    /** Suggests the setting that a variable of a container image stands for, such as {@code KAFKA_NUM_PARTITIONS}. */
+    private void unknown(String owner, String name, KafkaDefinitions known) {
+        String dotted = name.toLowerCase(Locale.ROOT)
+                .replaceAll("[_-]", ".")
+                .replaceFirst("^(spring\\.)?kafka\\.((cfg|producer|consumer)\\.)?", "");
+        if (!DELEGATED.matcher(name).matches()) {
+            warnings.add(owner + " has no setting '" + name + "'; "
+                    + (known.names().contains(name) ? "" : Suggestion.of(dotted, known.names()))
+                    + "it has no effect unless a plug-in reads it");
+        }
+    }
+
+    private void notInEffect(String setting, String reason) {
+        warnings.add(setting + " is not in effect: " + reason);
+    }
+
+    /** Kafka reports numbers, switches and lists in its own notation. */
+    private static boolean same(String written, String reported) {
+        try {
+            return new BigDecimal(written.strip()).compareTo(new BigDecimal(reported.strip())) == 0;
+        } catch (NumberFormatException notNumbers) {
+            return written.replace(" ", "").equalsIgnoreCase(reported.replace(" ", ""));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.sunder.harness.run.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestComparisonTest {
+    private static final String LOG = "INFO Kafka version: 4.4.0 (AppInfoParser)";
+
+    private static RunSettings settings(String yaml) {
+        return RunProvenanceTest.settings(yaml.replace("; ", "\n"));
+    }
+
+    private static List<String> compare(String yaml, Map<String, String> topic, boolean eligibleLeaders, String log) {
+        RunSettings settings = settings(yaml);
+        var reported = new RunHeader.EffectiveSettings(Map.of("orders", topic), List.of(), eligibleLeaders, false, true);
+        TopicContracts actual = new TopicContracts(settings.scenario(), reported);
+        return new RequestComparison(settings, actual, Map.of("log.initial.task.delay.ms", false))
+                .compare(log, Optional.of("mine:1"));
+    }
+
+    @Test
+    void anotherReleaseIsAnError() {
+        assertThatThrownBy(() -> compare("target: kafka:4.1.1", Map.of(), true, LOG))
+                .hasMessageContaining("the target is kafka:4.1.1, but the image mine:1 runs Kafka 4.4.0");
+        assertThat(compare("target: kafka:4.4.0", Map.of(), true, LOG)).isEmpty();
+        assertThat(compare("target: target-broker", Map.of(), true, LOG)).isEmpty();
+        assertThat(compare("", Map.of(), true, "")).singleElement().asString().contains("logged no version");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            properties: {KAFKA_MIN_INSYNC_REPLICAS: 2}                                       | did you mean 'min.insync.replicas'
+            properties: {no.such.thing@2: 2}                                                 | no setting 'no.such.thing'
+            properties: {sunder.defect: KIP-101}                                             | no setting 'sunder.defect'
+            properties: {log.retention.hours: 1, log.retention.ms: 5}                        | log.retention.ms takes precedence
+            properties: {unclean.leader.election.enable@1: true}                             | only controllers use it
+            properties: {default.replication.factor@1: 1}                                    | the topic orders has 3
+            properties: {num.partitions: 6}; topics: [{name: t, partitions: 2}]              | the topic t has 2
+            properties: {log.roll.hours: 1}; topics: [{name: t, config: {segment.ms: 5}}]    | the topic t has segment.ms=5
+            topics: [{name: t, replication-factor: 1, config: {min.insync.replicas: 2}}]     | it has replication factor 1
+            topics: [{name: t, config: {MIN_INSYNC_REPLICAS: 2}}]                            | a topic has no setting
+            workload: {producer: {KAFKA_ACKS: 1}}                                            | did you mean 'acks'
+            workload: {consumer: {enable.idempotence: false}}                                | the consumer has no setting
+            workload: {name: txn, producer: {acks: 1}}                                       | transactions require acks=all
+            workload: {name: share, consumer: {isolation.level: read_committed}}             | isolation.level is not in effect
+            """)
+    void aSettingWithoutEffectGetsAWarning(String yaml, String warning) {
+        assertThat(RequestComparison.beforeStart(settings(yaml))).singleElement().asString().contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "properties: {default.replication.factor: 2, num.partitions: 3, min.insync.replicas: 1}",
+                "properties: {log.retention.hours: 1, log.retention.ms@2: 5, rsm.config.bucket: b}",
+                "properties: {log.retention.ms: 1}; topics: [{name: t, config: {retention.ms: 5}}, {name: u}]",
+                "workload: {name: txn, producer: {acks: -1}}"
+            })
+    void aSettingWithAnEffectGetsNone(String yaml) {
+        assertThat(RequestComparison.beforeStart(settings(yaml))).isEmpty();
+    }
+
+    @Test
+    void theControllersMinimumIsrShadowsTheBrokersOnlyWithEligibleLeaders() {
+        String yaml = "properties: {min.insync.replicas@2: 2, min.insync.replicas@3: 2}";
+        Map<String, String> reported = Map.of("min.insync.replicas", "1");
+
+        assertThat(compare(yaml, reported, true, LOG)).singleElement().asString().contains("=1, the value of the controller");
+        assertThat(compare(yaml, reported, false, LOG)).isEmpty();
+    }
+
+    @Test
+    void theRunningClusterDecides() {
+        String yaml = "topics: [{name: orders, config: {min.cleanable.dirty.ratio: '0.00010'}}]";
+
+        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "1.0E-4"), true, LOG)).isEmpty();
+        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "0.5"), true, LOG)).hasSize(1);
+        assertThat(compare("properties: {log.initial.task.delay.ms: 1}", Map.of(), true, LOG)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "101, true"})
+    void theControllersDecideOnUncleanElections(int node, boolean enabled) {
+        RunSettings settings = settings("properties: {unclean.leader.election.enable@" + node + ": true}");
+
+        assertThat(RequestComparison.uncleanElections(settings.cluster())).contains(enabled);
+    }
+
+    @Test
+    void theLibraryGetsNoWarning() {
+        assertThat(ScenarioLibrary.names()).allSatisfy(name -> {
+            String text = ScenarioLibrary.text(name).orElseThrow();
+            RunSettings settings =
+                    ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(name, text), text, Path.of("store"));
+            assertThat(RequestComparison.beforeStart(settings)).isEmpty();
+        });
+    }
+}
