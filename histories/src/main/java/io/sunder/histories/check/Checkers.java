@@ -40,6 +40,7 @@ import io.sunder.histories.check.finding.Checker;
 import io.sunder.histories.check.finding.DumpCoverage;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
+import io.sunder.histories.check.finding.UsedSettings;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.SendWindows;
@@ -242,6 +243,7 @@ final class Checkers {
             List.of(MONOTONIC_READS, ORDER, CONSISTENT_READS)
                     .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
         }
+        report.add(UsedSettings.ofSends(history, index));
         report.add(new PartitionSummary(
                 index.name(),
                 IncompleteReads.incompleteRead(history, number),

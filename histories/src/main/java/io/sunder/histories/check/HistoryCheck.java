@@ -130,7 +130,7 @@ public final class HistoryCheck {
         }
         return new Verdict(
                 table.outcome(),
-                table.guarantees(),
+                table.guarantees().with(result.settings()),
                 name,
                 history.summary().events(),
                 history.tally().counts(),

@@ -12,14 +12,29 @@ import java.util.List;
  * @param headline the first line, such as {@code 465 of 2,284 acknowledged records were lost; 462 of them had been read}
  * @param allowedBy the settings and faults that permit the loss or the duplicates in the headline, such as {@code acks=1}
  * @param results one for each guarantee, in their order; none if there is no verdict
+ * @param settings the effective settings with which the records were written
  */
-public record Guarantees(String headline, List<String> allowedBy, RecordCounts records, List<GuaranteeResult> results) {
+public record Guarantees(
+        String headline,
+        List<String> allowedBy,
+        RecordCounts records,
+        List<GuaranteeResult> results,
+        DurabilitySettings settings) {
     /** The answer of a run that has no verdict. */
     public static final Guarantees NONE = new Guarantees("", List.of(), RecordCounts.NONE, List.of());
 
     public Guarantees {
         allowedBy = List.copyOf(allowedBy);
         results = List.copyOf(results);
+    }
+
+    Guarantees(String headline, List<String> allowedBy, RecordCounts records, List<GuaranteeResult> results) {
+        this(headline, allowedBy, records, results, DurabilitySettings.NONE);
+    }
+
+    /** Returns a copy with other effective settings. */
+    public Guarantees with(DurabilitySettings effective) {
+        return new Guarantees(headline, allowedBy, records, results, effective);
     }
 
     /** Returns whether records were lost or duplicated with permission. Such a result is shown in amber. */

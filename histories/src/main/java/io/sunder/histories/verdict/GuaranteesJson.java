@@ -14,12 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GuaranteesJson {
     private GuaranteesJson() {}
 
-    /** Adds the fields {@code headline}, {@code allowed-by} and {@code guarantees} to an object. */
+    /** Adds the fields {@code headline}, {@code allowed-by}, {@code effective} and {@code guarantees} to an object. */
     public static void write(Guarantees guarantees, ObjectNode parent) {
         parent.put("headline", guarantees.headline());
         guarantees
                 .allowedBy()
                 .forEach(setting -> parent.withArrayProperty("allowed-by").add(setting));
+        if (!guarantees.settings().equals(DurabilitySettings.NONE)) {
+            write(guarantees.settings(), parent.putObject("effective"));
+        }
         RecordCounts records = guarantees.records();
         ObjectNode all = parent.putObject("guarantees");
         for (GuaranteeResult result : guarantees.results()) {
@@ -39,6 +42,23 @@ public final class GuaranteesJson {
                             .put("what", gap.what())
                             .put("why", gap.why()));
         }
+    }
+
+    private static void write(DurabilitySettings settings, ObjectNode node) {
+        settings.replicationFactor().forEach(node.putArray("replication-factor")::add);
+        settings.minInsyncReplicas().forEach(node.putArray("min-insync-replicas")::add);
+        settings.acks().forEach(node.putArray("acks")::add);
+        settings.uncleanLeaderElection().forEach(node.putArray("unclean-leader-election")::add);
+        settings.smallestIsr().ifPresent(size -> node.put("smallest-isr", size));
+    }
+
+    private static DurabilitySettings settings(JsonNode node) {
+        return new DurabilitySettings(
+                node.path("replication-factor").valueStream().map(JsonNode::asInt).toList(),
+                node.path("min-insync-replicas").valueStream().map(JsonNode::asInt).toList(),
+                node.path("acks").valueStream().map(JsonNode::asString).toList(),
+                node.path("unclean-leader-election").valueStream().map(JsonNode::asBoolean).toList(),
+                node.optional("smallest-isr").map(JsonNode::asInt));
     }
 
     /**
@@ -62,7 +82,8 @@ public final class GuaranteesJson {
 counts.path("forbidden").asLong(0),
                         counts.path("lost-after-read").asLong(0),
                         counts.path("undecided").asLong(0)),
-                results);
+                results,
+                settings(parent.path("effective")));
     }
 
     private static GuaranteeResult read(Guarantee guarantee, JsonNode node) {

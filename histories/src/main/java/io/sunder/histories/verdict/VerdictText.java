@@ -70,6 +70,7 @@ public final class VerdictText {
         verdict.guarantees()
                 .results()
                 .forEach(result -> rendering.line("  " + result.label() + "  " + result.describe()));
+        verdict.guarantees().settings().describe().ifPresent(text -> rendering.line("settings: " + text));
         return rendering.text.toString();
     }
 

@@ -104,6 +104,7 @@ record ReportSummary(
         facts.add(counted(verdict.events(), "event"));
         verdict.application().ifPresent(application -> facts.add(application.describe()));
         verdict.application().ifPresent(application -> facts.addAll(application.notes()));
+        verdict.guarantees().settings().describe().ifPresent(facts::add);
         facts.addAll(CleanupText.lines(verdict));
         return facts;
     }

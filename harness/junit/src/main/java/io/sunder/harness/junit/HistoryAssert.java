@@ -147,6 +147,7 @@ public final class HistoryAssert {
                 .forEach(result -> lines.add("  " + result.label() + "  " + result.describe()));
         verdict.violations()
                 .forEach(found -> lines.add("  violated: " + found.kind().json() + " " + found.count()));
+        verdict.guarantees().settings().describe().ifPresent(text -> lines.add("settings: " + text));
         verdict.warnings().forEach(warning -> lines.add("warning: " + warning));
         lines.add("report: " + RunDirectory.of(actual.directory()).report().toAbsolutePath());
         throw new AssertionFailedError(lines.stream().map(Printable::line).collect(Collectors.joining("\n")));

@@ -4,6 +4,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
+import io.sunder.histories.check.finding.UsedSettings;
 import io.sunder.histories.check.index.ExternalLogs;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ProducedBatch;
@@ -97,6 +98,9 @@ public final class ExternalWrites {
     private void check(TraceFile trace, Report report) {
         TraceSummary summary = trace.read(batches);
         batches.writes().forEach(this::check);
+        batches.writes()
+                .forEach((partition, writes) -> report.add(UsedSettings.ofBatches(
+                        history, partition, writes.acknowledged(), writes.unacknowledgedRecords() > 0)));
         List<BatchRange> ranges = BatchRange.of(history, anomalies);
         if (!ranges.isEmpty()) {
             trace.read(entry -> ranges.forEach(range -> range.follow(entry)));

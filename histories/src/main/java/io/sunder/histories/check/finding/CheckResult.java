@@ -5,6 +5,7 @@ import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.RecordCounts;
@@ -32,7 +33,8 @@ public record CheckResult(
         List<PartitionSummary> partitions,
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
-        List<RiskySetting> riskySettings) {
+        List<RiskySetting> riskySettings,
+        DurabilitySettings settings) {
     /**
      * Comparisons that a checker has made and that could have broken a guarantee. No guarantee holds without some.
      *
@@ -88,7 +90,8 @@ public record CheckResult(
                 all(parts, CheckResult::partitions).toList(),
                 parts.stream().flatMap(part -> part.clients.stream()).findFirst(),
                 parts.stream().flatMap(part -> part.application.stream()).findFirst(),
-                all(parts, CheckResult::riskySettings).toList());
+                all(parts, CheckResult::riskySettings).toList(),
+                parts.stream().map(CheckResult::settings).reduce(DurabilitySettings.NONE, DurabilitySettings::plus));
     }
 
     private static <T> Stream<T> all(Collection<CheckResult> parts, Function<CheckResult, List<T>> component) {
@@ -98,7 +101,7 @@ public record CheckResult(
     /** Returns this result without its comparisons, so that it can break a guarantee but not make one hold. */
     public CheckResult withoutComparisons() {
         return new CheckResult(
-                findings, unknown, List.of(), untested, records, partitions, clients, application, riskySettings);
+                findings, unknown, List.of(), untested, records, partitions, clients, application, riskySettings, settings);
     }
 
     /** Returns this result with at most {@code maxExamples} examples in each entry of its findings. */
@@ -106,6 +109,6 @@ public record CheckResult(
         List<Findings> fewer =
                 findings.stream().map(found -> found.limited(maxExamples)).toList();
         return new CheckResult(
-                fewer, unknown, comparisons, untested, records, partitions, clients, application, riskySettings);
+                fewer, unknown, comparisons, untested, records, partitions, clients, application, riskySettings, settings);
     }
 }

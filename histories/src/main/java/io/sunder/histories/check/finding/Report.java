@@ -10,6 +10,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -64,6 +65,7 @@ public final class Report {
     private final List<PartitionSummary> partitions = new ArrayList<>();
     private final List<RiskySetting> riskySettings = new ArrayList<>();
     private RecordCounts records = RecordCounts.NONE;
+    private DurabilitySettings settings = DurabilitySettings.NONE;
     private Optional<ClientCoverage> clients = Optional.empty();
     private Optional<ApplicationSummary> application = Optional.empty();
 
@@ -137,6 +139,10 @@ public final class Report {
     /** Adds what became of some acknowledged records. */
     public void add(RecordCounts counts) {
         records = records.plus(history.claim().has(Guarantee.DURABILITY) ? counts.withAllLossesForbidden() : counts);
+    }
+
+    public void add(DurabilitySettings used) {
+        settings = settings.plus(used);
     }
 
     public void add(PartitionSummary partition) {
@@ -220,6 +226,7 @@ public final class Report {
                 partitions,
                 clients,
                 application,
-                riskySettings);
+                riskySettings,
+                settings);
     }
 }

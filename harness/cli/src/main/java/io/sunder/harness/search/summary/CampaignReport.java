@@ -162,7 +162,7 @@ public record CampaignReport(
         return Printable.lines(String.join("\n  ", lines), false);
     }
 
-    /** Returns one line for each combination of broker, client, planted defects and claims that was tested. */
+    /** Returns lines with the programs, planted defects, claims and effective settings that were tested. */
     public List<String> tested() {
         return TestedSummary.of(results).programs();
     }

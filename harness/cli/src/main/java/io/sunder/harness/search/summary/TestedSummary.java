@@ -3,6 +3,7 @@ package io.sunder.harness.search.summary;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.ChangedSetting;
+import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a set of trials tested. The template {@code campaign.html} reads the components.
  *
- * @param programs one line for each combination of broker, client, planted defects and claims
+ * @param programs one line for each combination of broker, client, planted defects and claims, and then for each
+ *     combination of effective settings
  * @param settings one line for each setting that differs from Kafka's defaults
  * @param warnings one line for each way in which runs may differ from their scenarios
  */
@@ -25,11 +28,25 @@ record TestedSummary(List<String> programs, List<String> settings, List<String> 
     /** Summarizes results. A line that does not hold for all of their scenarios names those for which it does. */
     static TestedSummary of(List<TrialResult> results) {
         return new TestedSummary(
-                lines(results, tested -> List.of(tested.describe())),
+                Stream.concat(lines(results, tested -> List.of(tested.describe())).stream(), effective(results))
+                        .toList(),
                 lines(results, TestedSummary::settings).stream()
                         .sorted(Comparator.naturalOrder())
                         .toList(),
                 lines(results, Provenance::warnings));
+    }
+
+    private static Stream<String> effective(List<TrialResult> results) {
+        Map<String, List<String>> scenarios = new LinkedHashMap<>();
+        for (ScenarioResults row : ScenarioResults.of(results)) {
+            row.results().stream()
+                    .map(result -> result.guarantees().settings())
+                    .reduce(DurabilitySettings::plus)
+                    .flatMap(DurabilitySettings::describe)
+                    .ifPresent(line -> scenarios.computeIfAbsent(line, unused -> new ArrayList<>()).add(row.scenario()));
+        }
+        return scenarios.entrySet().stream()
+                .map(entry -> Printable.line(entry.getKey() + (scenarios.size() == 1 ? "" : ", in " + names(entry.getValue()))));
     }
 
     private static List<String> settings(Provenance tested) {

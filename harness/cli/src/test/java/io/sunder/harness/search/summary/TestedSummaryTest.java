@@ -12,12 +12,15 @@ import io.sunder.harness.search.trial.TrialResult.Status;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.histories.history.Provenance.Software;
+import io.sunder.histories.verdict.DurabilitySettings;
+import io.sunder.histories.verdict.Guarantees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +55,9 @@ class TestedSummaryTest {
     @Test
     void everySummaryOfAPassedCampaignSaysWhatWasTested(@TempDir Path directory) throws IOException {
         ResultFile file = new ResultFile(directory);
-        file.add(result("calm", "4.3.1", "KIP-101"));
+        var effective = new DurabilitySettings(List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1));
+        file.add(result("calm", "4.3.1", "KIP-101")
+                .withFindings(new TrialFindings(List.of(), List.of(), Set.of(), Guarantees.NONE.with(effective))));
         CampaignPlan plan = new CampaignPlan(List.of(new CampaignCase("calm", 1, "calm")), "1", Map.of(), List.of());
         CampaignReport report = CampaignReport.of(plan, file, new RunStore(directory));
         Path stepSummary = directory.resolve("step.md");
@@ -65,6 +70,7 @@ class TestedSummaryTest {
                         Files.readString(stepSummary)))
                 .allSatisfy(text -> assertThat(text)
                         .contains("kafka 4.3.1", "KIP-101", "sarama 1.62", "claims acks", "Sunder 7.7.7")
+                        .contains("replication factor 3, minimum ISR 1 or 2", "off; smallest ISR at an acknowledgement: 1")
                         .contains("num.io.threads", "(Kafka: 8)", "log.roll.hours is not in effect"));
     }
 

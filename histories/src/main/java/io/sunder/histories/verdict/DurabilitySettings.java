@@ -1,0 +1,59 @@
+package io.sunder.histories.verdict;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The effective settings that decide whether a record survives a failure. A list has several values, in ascending order,
+ * if topics, producers or runs differ, or if a setting was changed. It is empty if the history does not say.
+ *
+ * @param smallestIsr the size of the smallest ISR with which a record was acknowledged, if one was observed
+ */
+public record DurabilitySettings(
+        List<Integer> replicationFactor,
+        List<Integer> minInsyncReplicas,
+        List<String> acks,
+        List<Boolean> uncleanLeaderElection,
+        Optional<Integer> smallestIsr) {
+    /** The settings of a history that Sunder did not record. */
+    public static final DurabilitySettings NONE =
+            new DurabilitySettings(List.of(), List.of(), List.of(), List.of(), Optional.empty());
+
+    /** Returns the values of both, and the smaller ISR. */
+    public DurabilitySettings plus(DurabilitySettings other) {
+        return new DurabilitySettings(
+                union(replicationFactor, other.replicationFactor),
+                union(minInsyncReplicas, other.minInsyncReplicas),
+                union(acks, other.acks),
+                union(uncleanLeaderElection, other.uncleanLeaderElection),
+                Stream.concat(smallestIsr.stream(), other.smallestIsr.stream()).reduce(Math::min));
+    }
+
+    private static <T extends Comparable<T>> List<T> union(List<T> some, List<T> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().sorted().toList();
+    }
+
+    /** Returns one line, unless the settings are unknown. */
+    public Optional<String> describe() {
+        return equals(NONE) ? Optional.empty() : Optional.of(String.join("; ", parts()));
+    }
+
+    /** Returns the parts of {@link #describe}: the settings, and the smallest ISR. */
+    public List<String> parts() {
+        if (equals(NONE)) {
+            return List.of();
+        }
+        List<String> unclean =
+                uncleanLeaderElection.stream().map(enabled -> enabled ? "on" : "off").toList();
+        return List.of(
+                "replication factor " + listed(replicationFactor) + ", minimum ISR " + listed(minInsyncReplicas)
+                        + ", acks=" + listed(acks) + ", unclean elections " + listed(unclean),
+                "smallest ISR at an acknowledgement: " + smallestIsr.map(String::valueOf).orElse("not observed"));
+    }
+
+    private static String listed(List<?> values) {
+        return values.stream().map(String::valueOf).collect(Collectors.joining(" or "));
+    }
+}
