@@ -215,13 +215,15 @@ public final class ClientDefaults {
     /**
      * Returns the properties of the consumer that performs a final read. Of the overrides, it takes the isolation level
      * of the contract, and the connection settings: those that an admin client has too, and those of plug-ins. So it
-     * reads from the leader, has no interceptors, and fails instead of resetting its position.
+     * reads from the leader, has no interceptors, and fails instead of resetting its position. It also takes the fetch
+     * size, which cannot hide a record: some bugs, such as KAFKA-17801, show only in small fetches of old segments.
      */
     public static Map<String, Object> finalReader(
             String bootstrapServers, String clientId, Map<String, String> overrides) {
         Set<String> ignored = new HashSet<>(ConsumerConfig.configNames());
         ignored.removeAll(AdminClientConfig.configNames());
         ignored.remove(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
+        ignored.remove(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG);
         Map<String, String> kept = new HashMap<>(overrides);
         kept.keySet().removeAll(ignored);
         return consumer(bootstrapServers, clientId, kept, Optional.empty());

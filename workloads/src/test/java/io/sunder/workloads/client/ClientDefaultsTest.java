@@ -64,11 +64,12 @@ class ClientDefaultsTest {
     }
 
     @Test
-    void theFinalReaderTakesOnlyTheConnectionAndTheIsolationLevel() {
+    void theFinalReaderTakesNoSettingThatCouldHideRecords() {
         Map<String, String> kept = Map.of(
                 "security.protocol", "SASL_SSL",
                 "sasl.jaas.config", "login",
                 "ssl.truststore.location", "/trust",
+                "max.partition.fetch.bytes", "400",
                 "login.plugin.region", "north",
                 "isolation.level", "read_uncommitted");
         Map<String, String> written = new HashMap<>(kept);
@@ -76,7 +77,6 @@ class ClientDefaultsTest {
                 "auto.offset.reset", "latest",
                 "client.rack", "b",
                 "interceptor.classes", "a.Filter",
-                "max.partition.fetch.bytes", "1",
                 "max.poll.records", "1"));
 
         assertEquals(
