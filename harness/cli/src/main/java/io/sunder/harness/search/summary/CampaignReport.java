@@ -162,9 +162,14 @@ public record CampaignReport(
         return Printable.lines(String.join("\n  ", lines), false);
     }
 
-    /** Returns one line for each combination of broker, client, planted defects and claims that was tested. */
+    /** Returns lines with the programs, planted defects, claims and effective settings that were tested. */
     public List<String> tested() {
         return TestedSummary.of(results).programs();
+    }
+
+    /** Returns the ways in which runs may differ from their scenarios, such as settings that were not in effect. */
+    public List<String> warnings() {
+        return TestedSummary.of(results).warnings();
     }
 
     /** Returns a table for the terminal, with a heading and one row per scenario. */
