@@ -60,6 +60,7 @@ final class ComparisonTable {
 
     private final Map<String, Integer> knownBugs = new TreeMap<>();
     private final List<String> disagreements = new ArrayList<>();
+    private final List<String> falsePasses = new ArrayList<>();
     private int mutants;
 
     ComparisonTable() {
@@ -87,6 +88,10 @@ final class ComparisonTable {
             withRemoval.add(run.comparison());
         }
         all.add(run.comparison());
+        run.comparison().pairs().stream()
+                .filter(RulingPair::isFalsePass)
+                .findFirst()
+                .ifPresent(pair -> falsePasses.add(run.directory().path() + ": " + pair.explanation()));
         mutants += run.mutated() ? 1 : 0;
         run.knownBugs().forEach(ticket -> knownBugs.merge(ticket, 1, Integer::sum));
         run.disagreements().forEach(line -> disagreements.add(run.directory().path() + ": " + line));
@@ -103,6 +108,11 @@ final class ComparisonTable {
 
     synchronized List<String> disagreements() {
         return List.copyOf(disagreements);
+    }
+
+    /** Returns the first false pass of each run that has one. */
+    synchronized List<String> falsePasses() {
+        return List.copyOf(falsePasses);
     }
 
     @Override

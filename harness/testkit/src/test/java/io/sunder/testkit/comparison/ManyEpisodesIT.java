@@ -10,6 +10,8 @@ import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.oracle.Truth.Mechanism;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,36 +26,24 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the checker with the oracle on {@code sunder.oracle.episodes} generated episodes, from the seed {@code
  * sunder.oracle.seed} on, and on one run of each mutant for every 250 of them. The table, and the runs with a
- * disagreement or an undecided ruling, stay in {@code target/oracle}.
+ * disagreement or an undecided ruling, stay in {@code target/oracle}. A quarter as many episodes take their seeds from
+ * {@code sunder.oracle.date}, by default today.
  */
 @Tag("oracle")
 class ManyEpisodesIT {
     private static final int EPISODES = Integer.getInteger("sunder.oracle.episodes", 1_000);
     private static final long FIRST_SEED = Long.getLong("sunder.oracle.seed", 500_000);
+    private static final int NEW_EPISODES = EPISODES / 4;
+    private static final long SEEDS_PER_DATE = 100_000;
     private static final int EPISODES_PER_MUTANT_RUN = 250;
     private static final int WORKERS = 2;
     private static final Path STORE = Path.of("target", "oracle").toAbsolutePath();
 
-    private final ComparedEpisodes episodes = new ComparedEpisodes(STORE);
     private final ComparisonTable table = new ComparisonTable();
 
     @Test
     void noRulingContradictsTheOracle() throws Exception {
-        assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
-        FileUtils.deleteDirectory(STORE.toFile());
-        ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
-        List<Future<Void>> results;
-        try {
-            results =
-                    workers.invokeAll(scenarios().stream().map(this::comparison).toList());
-        } finally {
-            workers.shutdownNow();
-        }
-        System.out.println(table);
-        Files.writeString(STORE.resolve("table.txt"), table + "\n");
-        for (Future<Void> result : results) {
-            result.get();
-        }
+        compare("fixed", FIRST_SEED, EPISODES);
         assertThat(table.disagreements()).isEmpty();
         assertThat(table.undecidedPercent()).as("percent undecided").isLessThan(5);
         for (Mechanism cause : EnumSet.complementOf(EnumSet.of(Mechanism.FORBIDDEN))) {
@@ -64,20 +54,52 @@ class ManyEpisodesIT {
                 .isGreaterThanOrEqualTo(EPISODES / EPISODES_PER_MUTANT_RUN);
     }
 
-    private static List<Scenario> scenarios() {
-        List<Scenario> scenarios = new ArrayList<>();
-        for (int i = 0; i < EPISODES; i++) {
-            scenarios.add(ComparedEpisodes.generated(FIRST_SEED + i));
+    /** No rule was corrected with the help of these seeds, so a few other disagreements are expected. */
+    @Test
+    void theSeedsOfTheDateShowNoFalsePass() throws Exception {
+        LocalDate date = LocalDate.parse(
+                System.getProperty("sunder.oracle.date", LocalDate.now(ZoneOffset.UTC).toString()));
+        compare(date.toString(), date.toEpochDay() * SEEDS_PER_DATE, NEW_EPISODES);
+        assertThat(table.falsePasses()).isEmpty();
+    }
+
+    private void compare(String name, long firstSeed, int count) throws Exception {
+        assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
+        String seeds = "seeds (" + name + "): " + firstSeed + " to " + (firstSeed + count - 1);
+        System.out.println(seeds);
+        Path store = STORE.resolve(name);
+        ComparedEpisodes episodes = new ComparedEpisodes(store);
+        FileUtils.deleteDirectory(store.toFile());
+        Files.createDirectories(store);
+        ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
+        List<Future<Void>> results;
+        try {
+            results =
+                    workers.invokeAll(scenarios(firstSeed, count).stream().map(scenario -> comparison(episodes, scenario)).toList());
+        } finally {
+            workers.shutdownNow();
         }
-        for (int i = 0; i < EPISODES / EPISODES_PER_MUTANT_RUN; i++) {
+        System.out.println(table);
+        Files.writeString(store.resolve("table.txt"), seeds + "\n" + table + "\n");
+        for (Future<Void> result : results) {
+            result.get();
+        }
+    }
+
+    private static List<Scenario> scenarios(long firstSeed, int count) {
+        List<Scenario> scenarios = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            scenarios.add(ComparedEpisodes.generated(firstSeed + i));
+        }
+        for (int i = 0; i < count / EPISODES_PER_MUTANT_RUN; i++) {
             for (Mutant mutant : Mutant.TUNING) {
-                scenarios.add(ComparedEpisodes.mutated(mutant).withSeed(FIRST_SEED + i));
+                scenarios.add(ComparedEpisodes.mutated(mutant).withSeed(firstSeed + i));
             }
         }
         return scenarios;
     }
 
-    private Callable<Void> comparison(Scenario scenario) {
+    private Callable<Void> comparison(ComparedEpisodes episodes, Scenario scenario) {
         return () -> {
             Compared run = episodes.compare(scenario);
             table.add(run);

@@ -34,9 +34,12 @@ record RulingPair(
     }
 
     boolean isWrong() {
-        return isForbidden()
-                ? answer == CheckerAnswer.ALLOWED || (answer == CheckerAnswer.NONE && mustBeReported)
-                : answer == CheckerAnswer.VIOLATION;
+        return isForbidden() ? isFalsePass() : answer == CheckerAnswer.VIOLATION;
+    }
+
+    /** Returns whether the checker allows, or is silent about, what the oracle forbids. */
+    boolean isFalsePass() {
+        return isForbidden() && (answer == CheckerAnswer.ALLOWED || (answer == CheckerAnswer.NONE && mustBeReported));
     }
 
     /** Returns the kind of the pair, as in {@code record: checker violation, truth unclean election}. */
