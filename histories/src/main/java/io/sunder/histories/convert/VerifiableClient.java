@@ -2,12 +2,14 @@ package io.sunder.histories.convert;
 
 import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.StrictJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Imports the output of Kafka's verifiable clients,
@@ -140,15 +142,11 @@ final class VerifiableClient extends ClientLog {
         }
 
         private static List<Long> offsetList(JsonLine partition) {
-            List<Long> offsets = new ArrayList<>();
-            partition.node().path("offsets").forEach(offset -> offsets.add(offset.asLong()));
-            return offsets;
+            return StrictJson.list(partition.node(), "offsets", Long.class);
         }
 
         private static List<JsonLine> partitions(JsonLine event) {
-            List<JsonLine> partitions = new ArrayList<>();
-            event.node().path("partitions").forEach(partition -> partitions.add(new JsonLine(partition)));
-            return partitions;
+            return StrictJson.list(event.node(), "partitions", ObjectNode.class).stream().map(JsonLine::new).toList();
         }
 
         private static List<String> topicPartitions(JsonLine event) {
@@ -166,11 +164,11 @@ final class VerifiableClient extends ClientLog {
 
         private static Consumer<ImportListener> committed(JsonLine event) {
             Map<String, Long> offsets = new TreeMap<>();
-            event.node().path("offsets").forEach(node -> {
+            StrictJson.list(event.node(), "offsets", ObjectNode.class).forEach(node -> {
                 JsonLine offset = new JsonLine(node);
                 offsets.put(offset.topicPartition(), offset.number("offset"));
             });
-            boolean success = event.node().path("success").asBoolean(false);
+            boolean success = StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
             String error = success ? "" : event.node().path("error").asString("failed");
             return sink -> sink.committed(CLIENT, offsets, error);
         }
@@ -179,7 +177,7 @@ final class VerifiableClient extends ClientLog {
         private static Consumer<ImportListener> acknowledgedByShare(JsonLine event) {
             Map<String, List<Long>> offsets = new TreeMap<>();
             partitions(event).forEach(partition -> offsets.put(partition.topicPartition(), offsetList(partition)));
-            boolean success = event.node().path("success").asBoolean(false);
+            boolean success = StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
             return sink -> {
                 sink.contractField("assignment", "share");
                 sink.offsetOperation(CLIENT, success ? "acknowledge" : "acknowledge-failed", offsets);

@@ -44,7 +44,7 @@ final class ClusterTrace implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        ObserverEvent value = event.observed().orElse(null);
+        ObserverEvent value = event.observed();
         // Results, reads and writes are too many for a timeline, so it has only those that the finding refers to.
         boolean frequent = value instanceof ApplicationEvent.Results
                 || value instanceof ApplicationEvent.InputSent

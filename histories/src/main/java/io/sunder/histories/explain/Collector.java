@@ -101,7 +101,7 @@ final class Collector implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        ObserverEvent value = event.observed().orElse(null);
+        ObserverEvent value = event.observed();
         if (value instanceof ObserverEvent.PartitionReports reports) {
             for (int partition : proof.partitions()) {
                 observerRows.add(

@@ -160,7 +160,7 @@ final class Trace implements HistoryVisitor {
     @Override
     public void observed(Event event) {
         lastTime = event.time();
-        if (event.observed().orElse(null) instanceof ObserverEvent.PartitionReports all
+        if (event.observed() instanceof ObserverEvent.PartitionReports all
                 && all.source() != ObserverEvent.Source.CONTROLLER
                 && all.reports().get(new PartitionName(subject.partitionName())) instanceof Leadership entry) {
             String state = describeState(entry);

@@ -94,15 +94,15 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
         }
 
         private static Output ofJson(JsonNode node) {
-            List<String> writes = topics(node.path("writes"));
+            List<String> writes = StrictJson.list(node, "writes", String.class);
             return new Output(
-                    node.path("name").asString(defaultName(writes)),
+                    StrictJson.field(node, "name", String.class).orElse(defaultName(writes)),
                     writes,
-                    constant(node, "guarantee", ProcessingGuarantee.EXACTLY_ONCE),
-                    constant(node, "order", Order.NONE),
-                    constant(node, "compare", Compare.ALL),
-                    constant(node, "expected", Expected.ONE_PER_INPUT),
-                    node.path("identical-duplicates").asBoolean(false));
+                    StrictJson.field(node, "guarantee", ProcessingGuarantee.class).orElse(ProcessingGuarantee.EXACTLY_ONCE),
+                    StrictJson.field(node, "order", Order.class).orElse(Order.NONE),
+                    StrictJson.field(node, "compare", Compare.class).orElse(Compare.ALL),
+                    StrictJson.field(node, "expected", Expected.class).orElse(Expected.ONE_PER_INPUT),
+                    StrictJson.field(node, "identical-duplicates", Boolean.class).orElse(false));
         }
     }
 
@@ -144,28 +144,12 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
         return node;
     }
 
-    static ApplicationContract ofJson(JsonNode node) {
+    static ApplicationContract ofJson(ObjectNode node) {
         if (!node.path("reads").isArray()) {
             throw new IllegalArgumentException("the header's application.reads must be a list of topics");
         }
-        Stream<JsonNode> outputs = node.has("outputs") ? node.get("outputs").valueStream() : Stream.of(node);
+        Stream<ObjectNode> outputs = node.has("outputs") ? StrictJson.list(node, "outputs", ObjectNode.class).stream() : Stream.of(node);
         return new ApplicationContract(
-                topics(node.path("reads")), outputs.map(Output::ofJson).toList());
-    }
-
-    private static List<String> topics(JsonNode list) {
-        return list.valueStream().map(topic -> topic.asString("")).toList();
-    }
-
-    private static <E extends Enum<E>> E constant(JsonNode node, String field, E defaultValue) {
-        if (!node.hasNonNull(field)) {
-            return defaultValue;
-        }
-        E[] all = defaultValue.getDeclaringClass().getEnumConstants();
-        return Stream.of(all)
-                .filter(one -> ContractJson.jsonName(one).equals(node.get(field).asString("")))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the header's application." + field + " must be one of "
-                        + Stream.of(all).map(ContractJson::jsonName).toList() + ", found " + node.get(field)));
+                StrictJson.list(node, "reads", String.class), outputs.map(Output::ofJson).toList());
     }
 }

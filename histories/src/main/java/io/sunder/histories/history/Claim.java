@@ -113,13 +113,9 @@ public final class Claim {
     static Claim ofJson(JsonNode node) {
         ObjectNode fields = ContractOverrides.ofJson(node).toJson().without(GUARANTEES);
         fields.propertyNames().forEach(ContractJson::requireField);
-        if (node.has(GUARANTEES) && !node.get(GUARANTEES).isArray()) {
-            throw new IllegalArgumentException("the claimed guarantees must be a list, found " + node.get(GUARANTEES));
-        }
         return new Claim(
-                Set.copyOf(node.path(GUARANTEES)
-                        .valueStream()
-                        .map(name -> guarantee(name.asString("")))
+                Set.copyOf(StrictJson.list(node, GUARANTEES, String.class).stream()
+                        .map(Claim::guarantee)
                         .toList()),
                 ContractOverrides.ofJson(fields));
     }

@@ -1,5 +1,7 @@
 package io.sunder.histories.history;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +27,7 @@ public final class ContractOverrides {
      *
      * @throws IllegalArgumentException if a field is invalid; the message names the field and its valid values
      */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static ContractOverrides ofJson(JsonNode node) {
         ContractJson.read(node, Contract.strictest());
         return new ContractOverrides((ObjectNode) node.deepCopy());
@@ -61,6 +64,7 @@ public final class ContractOverrides {
         return fields.isEmpty();
     }
 
+    @JsonValue
     public ObjectNode toJson() {
         return fields.deepCopy();
     }

@@ -4,18 +4,15 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -187,7 +184,8 @@ public record HistoryHeader(
      * Reads a header from JSON. Only {@code format} is required. A claim, and the {@code contract} of a topic, list only
      * the fields that they replace.
      *
-     * @throws IllegalArgumentException if the header is invalid; the message names the field
+     * @throws MalformedEventException if a field has the wrong type
+     * @throws IllegalArgumentException if the format or a contract is invalid; the message names the field
      */
     public static HistoryHeader ofJson(JsonNode node) {
         JsonNode format = node.get("format");
@@ -195,72 +193,65 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Claim claim = node.hasNonNull("claim") ? Claim.ofJson(node.get("claim")) : Claim.NONE;
+        Claim claim = StrictJson.field(node, "claim", ObjectNode.class).map(Claim::ofJson).orElse(Claim.NONE);
         return new HistoryHeader(
-                text(node, "run"),
-                number(node, "seed", 0),
-                text(node, "target"),
+                StrictJson.field(node, "run", String.class).orElse(""),
+                StrictJson.field(node, "seed", Long.class).orElse(0L),
+                StrictJson.field(node, "target", String.class).orElse(""),
                 contract,
                 claim,
                 topics(node),
                 expectations(node),
-                started(node),
+                StrictJson.field(node, "started", String.class).map(HistoryHeader::started),
                 ProvenanceJson.read(node),
-                Optional.of(node.path("application")).filter(JsonNode::isObject).map(ApplicationContract::ofJson));
+                StrictJson.field(node, "application", ObjectNode.class).map(ApplicationContract::ofJson));
     }
 
-    private static Optional<ContractOverrides> overrides(JsonNode node, String name) {
-        return node.hasNonNull(name) ? Optional.of(ContractOverrides.ofJson(node.get(name))) : Optional.empty();
-    }
-
-    /** Ignores an invalid value: other tools may use the field differently, and no verdict depends on it. */
-    private static Optional<Instant> started(JsonNode node) {
+    private static Instant started(String text) {
+        String problem = "started must be a time such as 2027-01-31T05:40:00Z, found " + text;
         try {
-            return Optional.of(Instant.parse(node.path("started").asString("")))
-                    .filter(start -> Math.abs(start.getEpochSecond()) < 1L << 36);
+            return Optional.of(Instant.parse(text))
+                    .filter(start -> Math.abs(start.getEpochSecond()) < 1L << 36)
+                    .orElseThrow(() -> new MalformedEventException(problem));
         } catch (DateTimeParseException e) {
-            return Optional.empty();
+            throw new MalformedEventException(problem);
         }
     }
 
     private static List<HeaderTopic> topics(JsonNode node) {
-        List<HeaderTopic> topics = new ArrayList<>();
-        JsonNode found = field(node, "topics", JsonNode::isArray, "an array");
-        for (JsonNode topic : found) {
-            topics.add(
-                    topic.isString()
-                            ? new HeaderTopic(topic.asString(), 1, 1)
-                            : new HeaderTopic(
-                                    text(topic, "name"),
-                                    Math.toIntExact(number(topic, "partitions", 1)),
-                                    Math.toIntExact(number(topic, "replication-factor", 1)),
-                                    overrides(topic, "contract").orElse(ContractOverrides.NONE)));
-        }
-        return topics;
+        return StrictJson.list(node, "topics", JsonNode.class).stream()
+                .map(topic -> topic.isString()
+                        ? new HeaderTopic(topic.asString(), 1, 1)
+                        : topic(StrictJson.read(topic, "each of the topics", ObjectNode.class)))
+                .toList();
+    }
+
+    private static HeaderTopic topic(JsonNode node) {
+        return new HeaderTopic(
+                StrictJson.read(node.path("name"), "the name of a topic", String.class),
+                StrictJson.field(node, "partitions", Integer.class).orElse(1),
+                StrictJson.field(node, "replication-factor", Integer.class).orElse(1),
+                ContractOverrides.ofJson(StrictJson.object(node, "contract")));
     }
 
     private static Expectations expectations(JsonNode node) {
-        JsonNode expect = node.path("expect").isObject() ? node.get("expect") : JsonNodeFactory.instance.objectNode();
+        JsonNode expect = StrictJson.object(node, "expect");
         return new Expectations(
-                number(expect, "min-acknowledged", 1),
+                StrictJson.field(expect, "min-acknowledged", Long.class).orElse(1L),
                 limit(expect, "unavailable-limit-ms"),
-                isExpected(expect, "final-read"),
-                isExpected(expect, "sends"),
-                !node.has("slice"),
+                StrictJson.field(expect, "final-read", Boolean.class).orElse(true),
+                StrictJson.field(expect, "sends", Boolean.class).orElse(true),
+                StrictJson.field(node, "slice", ObjectNode.class).isEmpty(),
                 new ProgressLimits(limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms")),
-                field(expect, "allow-lost-evidence", JsonNode::isBoolean, "true or false")
-                        .asBoolean(false));
+                StrictJson.field(expect, "allow-lost-evidence", Boolean.class).orElse(false));
     }
 
     private static OptionalLong limit(JsonNode expect, String name) {
-        long limit = number(expect, name, -1);
-        return limit < 0 ? OptionalLong.empty() : OptionalLong.of(limit);
-    }
-
-    private static boolean isExpected(JsonNode expect, String name) {
-        return !expect.has(name)
-                || require(expect.get(name), name, JsonNode::isBoolean, "true or false")
-                        .asBoolean();
+        OptionalLong limit = StrictJson.field(expect, name, Long.class).map(OptionalLong::of).orElse(OptionalLong.empty());
+        if (limit.orElse(0) < 0) {
+            throw StrictJson.invalid(name, "at least 0", expect.path(name));
+        }
+        return limit;
     }
 
     /** Kafka's verifiable producer sets retries=0, so that is the default for an import of its output. */
@@ -271,27 +262,6 @@ public record HistoryHeader(
         boolean sentOnce = node.path("imported").path("from").asString("").equals("kafka-verifiable")
                 && !node.path("contract").has("retries");
         return sentOnce ? contract.withoutRetries() : contract;
-    }
-
-    private static String text(JsonNode node, String name) {
-        return field(node, name, JsonNode::isValueNode, "a string").asString("");
-    }
-
-    private static long number(JsonNode node, String name, long defaultValue) {
-        Predicate<JsonNode> isLong = value -> value.isIntegralNumber() && value.canConvertToLong();
-        return field(node, name, isLong, "an integer").asLong(defaultValue);
-    }
-
-    /** Returns a validated field, or a missing node if the field is absent or null. */
-    private static JsonNode field(JsonNode node, String name, Predicate<JsonNode> valid, String expected) {
-        return node.hasNonNull(name) ? require(node.get(name), name, valid, expected) : MissingNode.getInstance();
-    }
-
-    private static JsonNode require(JsonNode value, String name, Predicate<JsonNode> valid, String expected) {
-        if (!valid.test(value)) {
-            throw new IllegalArgumentException("the header's " + name + " must be " + expected + ", found " + value);
-        }
-        return value;
     }
 
     /**

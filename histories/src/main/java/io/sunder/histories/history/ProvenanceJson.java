@@ -56,53 +56,49 @@ public final class ProvenanceJson {
         return node;
     }
 
-    /** Reads the field from an object. Invalid parts are ignored, because no outcome depends on them. */
+    /** Reads the field from an object. A part of the wrong type causes a {@link MalformedEventException}. */
     public static Optional<Provenance> read(JsonNode owner) {
-        JsonNode node = owner.path(FIELD);
-        if (!node.path("broker").isObject()) {
+        JsonNode node = StrictJson.object(owner, FIELD);
+        if (node.isEmpty()) {
             return Optional.empty();
         }
         List<String> claims = new ArrayList<>();
-        node.path("claims")
-                .forEachEntry((name, value) -> claims.add(name
-                        + text(value)
-                                .filter(text -> !text.isEmpty())
-                                .map("="::concat)
-                                .orElse("")));
+        StrictJson.object(node, "claims").forEachEntry((name, value) -> {
+            String text = StrictJson.read(value, name, String.class);
+            claims.add(text.isEmpty() ? name : name + "=" + text);
+        });
         return Optional.of(new Provenance(
-                text(node.path("sunder")).orElse(""),
-                text(node.path("about")).orElse(""),
-                software(node.path("broker")),
-                texts(node.path("upgrades")),
-                software(node.path("client")),
-                node.path("client").path("built-in").booleanValue(true),
-                texts(node.path("defects")),
+                text(node, "sunder").orElse(""),
+                text(node, "about").orElse(""),
+                software(StrictJson.object(node, "broker")),
+                StrictJson.list(node, "upgrades", String.class),
+                software(StrictJson.object(node, "client")),
+                StrictJson.field(node.path("client"), "built-in", Boolean.class).orElse(true),
+                StrictJson.list(node, "defects", String.class),
                 claims,
-                settings(node.path("settings")),
-                text(node.path("runtime")).equals(Optional.of(Provenance.SIMULATION)),
-                texts(node.path("warnings"))));
+                settings(StrictJson.object(node, "settings")),
+                text(node, "runtime").equals(Optional.of(Provenance.SIMULATION)),
+                StrictJson.list(node, "warnings", String.class)));
     }
 
     private static Software software(JsonNode node) {
-        return new Software(text(node.path("name")).orElse(""), text(node.path("version")), text(node.path("build")));
+        return new Software(text(node, "name").orElse(""), text(node, "version"), text(node, "build"));
     }
 
     private static List<ChangedSetting> settings(JsonNode node) {
         List<ChangedSetting> settings = new ArrayList<>();
-        node.forEachEntry((scope, entries) -> entries.forEachEntry((name, entry) -> settings.add(new ChangedSetting(
-                scope,
-                name,
-                text(entry.path("value")).orElse(""),
-                text(entry.path("default")),
-                entry.path("in-scenario").booleanValue(false)))));
+        for (String scope : node.propertyNames()) {
+            for (String name : StrictJson.object(node, scope).propertyNames()) {
+                JsonNode entry = StrictJson.object(node.get(scope), name);
+                boolean inScenario = StrictJson.field(entry, "in-scenario", Boolean.class).orElse(false);
+                settings.add(new ChangedSetting(
+                        scope, name, text(entry, "value").orElse(""), text(entry, "default"), inScenario));
+            }
+        }
         return settings;
     }
 
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().flatMap(item -> text(item).stream()).toList();
-    }
-
-    private static Optional<String> text(JsonNode node) {
-        return node.isString() ? Optional.of(node.asString()) : Optional.empty();
+    private static Optional<String> text(JsonNode owner, String name) {
+        return StrictJson.field(owner, name, String.class);
     }
 }

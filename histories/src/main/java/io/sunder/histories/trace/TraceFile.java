@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -123,7 +124,7 @@ public final class TraceFile {
         TraceReader reader = new TraceReader(path.orElseThrow(), Optional.of(entry -> {}));
         try {
             if (reader.read(Optional.of(out)).isEmpty()) {
-                out.write(TraceJson.MAPPER.writeValueAsString(new TraceJson.Trailer(reader.interrupted())) + "\n");
+                out.write(StrictJson.MAPPER.writeValueAsString(new TraceJson.Trailer(reader.interrupted())) + "\n");
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();

@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.StrictJson;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class TraceWriter implements Closeable {
      * @param history the {@linkplain HistoryHeader#identity identity} of the history that is recorded with the trace
      */
     public TraceWriter(OutputStream out, Optional<String> history) throws IOException {
-        var writer = TraceJson.MAPPER
+        var writer = StrictJson.MAPPER
                 .writer()
                 .withRootValueSeparator("")
                 .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);

@@ -20,7 +20,7 @@ class BrokerStateTest {
     private static final String FAILURE = "nemesis: fail-log-dir f begin 2 effects log-dir-failure=2\n";
     private static final String HEAL = "nemesis: fail-log-dir f end 2\n";
     private static final String RECOVERED = """
-            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
+            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[]}
             """;
 
     @TempDir

@@ -110,18 +110,18 @@ class ClusterHealthTest {
         assertEquals(
                 "no-progress violation",
                 judge(leaderless.replace(
-                        "\"partitions\":[", "\"partitions\":[{\"partition\":\"b\",\"recovered\":true},")));
+                        "\"partitions\":[", "\"partitions\":[{\"partition\":\"b\",\"recovered\":true,\"idle-ms\":0,\"replicas\":[]},")));
     }
 
     @Test
     void anOfflineReplicaMustLeaveTheIsrDuringAnOutage() {
         String outage = """
                 nemesis: kill f begin 1
-                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","outage":[1],"partitions":[\
+                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"outage":[1],"partitions":[\
                 {"partition":"a","recovered":false,"leader":1,"idle-ms":60000,"replicas":[\
                 {"node":1,"in-sync":true,"idle-ms":60000},{"node":2,"in-sync":true,"leo":9,"idle-ms":60000}]}]}
                 nemesis: kill f end 1
-                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
+                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[]}
                 """;
         assertEquals("no-progress violation", judge(outage));
         assertEquals("not-recovered", judge(outage.replace("[1]", "[3]")));

@@ -25,7 +25,7 @@ class QuorumHealthTest {
     private static final List<Integer> NONE = List.of();
     private static final String RUNNING = """
             node: 3 started
-            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
+            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[]}
             """;
 
     @TempDir

@@ -44,7 +44,7 @@ class SlicedEvidenceTest {
         HistoryVisitor visitor = new HistoryVisitor() {
             @Override
             public void observed(Event event) {
-                rows.add(event.index(), (PartitionReports) event.observed().orElseThrow(), new PartitionName("a"));
+                rows.add(event.index(), (PartitionReports) event.observed(), new PartitionName("a"));
             }
         };
         HistoryReader.read(
@@ -54,7 +54,7 @@ class SlicedEvidenceTest {
     }
 
     private static String row(int index, String f, int epoch, int asOf) {
-        return "{'index':%d,'process':'observer','type':'info','f':'%s','value':{'a':{'leader':1,'epoch':%d,'as-of':%d}}}\n"
+        return "{'index':%d,'process':'observer','type':'info','f':'%s','value':{'a':{'leader':1,'epoch':%d,'isr':[1],'as-of':%d}}}\n"
                 .formatted(index, f, epoch, asOf)
                 .replace('\'', '"');
     }

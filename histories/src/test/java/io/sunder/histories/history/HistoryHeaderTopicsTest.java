@@ -75,7 +75,7 @@ class HistoryHeaderTopicsTest {
         assertTrue(misspelt.getMessage().contains("no field 'akcs'"), misspelt.getMessage());
 
         var notAList =
-                assertThrows(IllegalArgumentException.class, () -> header("\"claim\":{\"guarantees\":\"durability\"}"));
+                assertThrows(MalformedEventException.class, () -> header("\"claim\":{\"guarantees\":\"durability\"}"));
         assertTrue(notAList.getMessage().contains("must be a list"), notAList.getMessage());
     }
 

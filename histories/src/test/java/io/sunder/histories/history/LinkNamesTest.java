@@ -30,6 +30,8 @@ class LinkNamesTest {
         if (declared) {
             event.putObject("effects").putArray("partition").add(link);
         }
-        return FaultEffects.of("cut", List.of(link), event.path("effects")).json();
+        return StrictJson.field(event, "effects", FaultEffects.class)
+                .orElse(FaultEffects.implied("cut", List.of(link)))
+                .json();
     }
 }

@@ -88,15 +88,15 @@ public final class ContractHistories {
         rows.put("`conflicting-result`", history.replace("RESULTS", """
                 {"id":"10"},{"id":"11","content":"5"},{"id":"11","content":"6"}"""));
         rows.put("`application-stall`", history.replace("RESULTS", "").replace("\"offsets\":{\"a\":2}", """
-                "problem":"it did not advance","stall":"no-advance\""""));
+                "offsets":{},"problem":"it did not advance","stall":"no-advance\""""));
     }
 
     private static void quorum(Map<String, String> rows) {
         String read = "1: send a 10 @ 0\n2: read a 0=10\nCHANGE\n";
         rows.put("`lost-metadata`", read + """
-                quorum: {"kind":"write","type":"invoke","create":[0]}
-                quorum: {"kind":"write","type":"ok","create":[0]}
-                quorum: {"kind":"write","type":"invoke","create":[1]}
+                quorum: {"kind":"write","type":"invoke","controller":101,"create":[0],"delete":[]}
+                quorum: {"kind":"write","type":"ok","controller":101,"create":[0],"delete":[]}
+                quorum: {"kind":"write","type":"invoke","controller":101,"create":[1],"delete":[]}
                 quorum: {"kind":"read","broker":3,"keys":[1]}
                 """);
         rows.put("`stale-voters`", read + """
@@ -105,17 +105,17 @@ public final class ContractHistories {
                 """);
         rows.put("`removed-leader`", read + """
                 quorum: {"kind":"voters","offset":9,"voters":[102,103]}
-                quorum: {"kind":"write","type":"invoke","controller":101,"create":[1]}
-                quorum: {"kind":"write","type":"ok","controller":101,"create":[1]}
+                quorum: {"kind":"write","type":"invoke","controller":101,"create":[1],"delete":[]}
+                quorum: {"kind":"write","type":"ok","controller":101,"create":[1],"delete":[]}
                 """);
         rows.put("`stalled-metadata`", read + """
                 node: 3 started
-                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
+                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[]}
                 quorum: {"kind":"recovery","waited-ms":60000,"current":[1,2],"behind":[3]}
                 """);
         String difference = """
-                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving"}
-                quorum: {"kind":"comparison","differences":[{"broker":3,"of":"ASPECT","idle-ms":60000}]}
+                recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[]}
+                quorum: {"kind":"comparison","agreeing":[],"differences":[{"broker":3,"of":"ASPECT","idle-ms":60000}]}
                 """;
         rows.put("`metadata-divergence`", read + difference.replace("ASPECT", "metadata"));
         rows.put("`misplaced-replica`", read + difference.replace("ASPECT", "log-dirs"));

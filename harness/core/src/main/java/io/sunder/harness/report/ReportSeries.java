@@ -168,9 +168,9 @@ final class ReportSeries implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        Optional<ObserverEvent> value = event.observed();
-        value.ifPresent(known -> nodes.observed(known, event));
-        if (!(value.orElse(null) instanceof ObserverEvent.PartitionReports all)) {
+        ObserverEvent value = event.observed();
+        nodes.observed(value, event);
+        if (!(value instanceof ObserverEvent.PartitionReports all)) {
             return;
         }
         partitions.forEach((name, partition) -> {

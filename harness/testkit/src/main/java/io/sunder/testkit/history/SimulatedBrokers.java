@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-import tools.jackson.databind.node.MissingNode;
 
 /** Simulates partitions and their leaders, with replication, elections, faults and deletion. */
 final class SimulatedBrokers {
@@ -146,7 +145,7 @@ final class SimulatedBrokers {
         String target = node ? "broker-" + victim : victim + ">" + (1 + victim % BROKERS);
         List<String> targets = List.of(target);
         String id = "f" + faults;
-        FaultEffects effects = FaultEffects.of(faultKind, targets, MissingNode.getInstance());
+        FaultEffects effects = FaultEffects.implied(faultKind, targets);
         Optional<String> none = Optional.empty();
         journal.record(new FaultEvent.Begun(faultKind, id, targets, false, effects, none, none, none, false));
         String witness = (1 + random.nextInt(90_000)) + " bytes were blocked";

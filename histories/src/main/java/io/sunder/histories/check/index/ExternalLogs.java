@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.trace.ExternalRead;
 import io.sunder.histories.trace.FinalBatches;
@@ -39,9 +40,9 @@ public final class ExternalLogs {
     boolean onObserved(Event event) {
         JsonNode value = event.value().orElse(MissingNode.getInstance());
         if (event.f().equals(ExternalRead.F)) {
-            start = Optional.of(new Start(ExternalRead.read(value), event.index()));
+            start = Optional.of(new Start(StrictJson.read(value, "value", ExternalRead.class), event.index()));
         } else if (event.f().equals(FinalBatches.F)) {
-            FinalBatches part = FinalBatches.read(value);
+            FinalBatches part = StrictJson.read(value, "value", FinalBatches.class);
             NavigableMap<Long, TracedBatch> batches =
                     log(part.partition()).map(Log::batches).orElseGet(TreeMap::new);
             part.batches().forEach(batch -> batches.put(batch.baseOffset(), batch));

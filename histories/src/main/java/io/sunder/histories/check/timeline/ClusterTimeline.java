@@ -59,7 +59,7 @@ public final class ClusterTimeline {
 
     /** Adds an event of the observer. */
     public void onObserved(Event event) {
-        ObserverEvent value = event.observed().orElse(null);
+        ObserverEvent value = event.observed();
         if (value instanceof PartitionReports reports) {
             onReports(reports, event);
         } else if (value instanceof NodeEvent node) {

@@ -2,8 +2,11 @@ package io.sunder.histories.history.event;
 
 import static io.sunder.histories.history.ContractJson.jsonName;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.sunder.histories.history.StrictJson.Minimum;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
  * The value of an observer event about the application under test. The events are specified in
  * {@code docs/reference/history-format.md}. Instances are numbered from 1.
  */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 public sealed interface ApplicationEvent extends ObserverEvent {
     /** The {@code f} of the events. */
     String F = "application";
@@ -95,13 +99,13 @@ public sealed interface ApplicationEvent extends ObserverEvent {
      * @param status the exit status, if it exited by itself
      * @param log the last lines of its log, if it exited by itself
      */
-    @Tag("instance")
+    @JsonTypeName("instance")
     record InstanceChanged(
             int instance,
             InstanceState state,
             OptionalInt status,
             Optional<String> program,
-            @JsonField(sparse = true) List<String> log)
+            @OmittedIfEmpty List<String> log)
             implements ApplicationEvent {
         public InstanceChanged {
             log = List.copyOf(log);
@@ -131,7 +135,7 @@ public sealed interface ApplicationEvent extends ObserverEvent {
      * @param key the key by which results are ordered
      * @param detail why the input was not acknowledged
      */
-    @Tag("input")
+    @JsonTypeName("input")
     record InputSent(long input, SendState state, Optional<String> key, Optional<String> detail)
             implements ApplicationEvent {
         @Override
@@ -142,7 +146,7 @@ public sealed interface ApplicationEvent extends ObserverEvent {
     }
 
     /** Announces that an input has the content and the id of an earlier one, so that both have one result. */
-    @Tag("repeat")
+    @JsonTypeName("repeat")
     record InputRepeated(long input, long original) implements ApplicationEvent {
         @Override
         public String describe() {
@@ -159,13 +163,13 @@ public sealed interface ApplicationEvent extends ObserverEvent {
      * @param settledMs for how long the results were awaited after that; a later one counts as missing
      * @param uncommitted the partitions whose last records the application has fetched, but has not committed
      */
-    @Tag("catch-up")
+    @JsonTypeName("catch-up")
     record CatchUp(
             Map<String, Long> offsets,
             Optional<String> problem,
             Optional<Stall> stall,
             OptionalLong settledMs,
-            @JsonField(sparse = true) List<String> uncommitted)
+            @OmittedIfEmpty List<String> uncommitted)
             implements ApplicationEvent {
         public CatchUp {
             offsets = Collections.unmodifiableMap(new TreeMap<>(offsets));
@@ -201,12 +205,12 @@ public sealed interface ApplicationEvent extends ObserverEvent {
      * @param output the position of the output in the contract, from 0
      * @param last whether this chunk completes the set
      */
-    @Tag("results")
+    @JsonTypeName("results")
     record Results(
-            @JsonField("of") ResultSet set,
-            @JsonField(absent = "0") int output,
+            @JsonProperty("of") ResultSet set,
+            @JsonProperty(defaultValue = "0") @Minimum(0) int output,
             List<ApplicationResult> results,
-            boolean last)
+            @JsonProperty(defaultValue = "false") boolean last)
             implements ApplicationEvent {
         private static final int CHUNK_SIZE = 500;
 
@@ -231,10 +235,10 @@ public sealed interface ApplicationEvent extends ObserverEvent {
     }
 
     /** The failure to obtain a complete set of results. */
-    @Tag("results-unavailable")
+    @JsonTypeName("results-unavailable")
     record ResultsUnavailable(
-            @JsonField("of") ResultSet set,
-            @JsonField(absent = "0") int output,
+            @JsonProperty("of") ResultSet set,
+            @JsonProperty(defaultValue = "0") @Minimum(0) int output,
             String problem) implements ApplicationEvent {
 
         @Override

@@ -1,9 +1,13 @@
 package io.sunder.histories.history.event;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.StrictJson.Minimum;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
@@ -17,7 +21,7 @@ import java.util.zip.CRC32C;
  */
 public record ApplicationResult(
         Optional<String> id,
-        @JsonField(inline = true) Optional<Position> position,
+        Optional<Position> position,
         Optional<String> key,
         Optional<String> content) {
     /** The content of a result without a value. */
@@ -26,11 +30,34 @@ public record ApplicationResult(
     private static final int MAX_TEXT_LENGTH = 120;
 
     /** A record of an output partition, such as {@code invoices-0}. */
-    public record Position(@JsonField(identifies = true) String partition, long offset) {
+    public record Position(String partition, long offset) {
         /** Returns a description such as {@code offset 12 of invoices-0}. */
         public String describe() {
             return "offset " + offset + " of " + partition;
         }
+    }
+
+    /** The form in a history, in which the fields of the position are those of the result. */
+    record Json(
+            Optional<String> id,
+            Optional<String> partition,
+            @Minimum(0) OptionalLong offset,
+            Optional<String> key,
+            Optional<String> content) {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static ApplicationResult ofJson(Json json) {
+        if (json.partition.isPresent() != json.offset.isPresent()) {
+            throw new MalformedEventException("a result must have both a partition and an offset, or neither");
+        }
+        Optional<Position> position = json.partition.map(name -> new Position(name, json.offset.getAsLong()));
+        return new ApplicationResult(json.id, position, json.key, json.content);
+    }
+
+    @JsonValue
+    Json toJson() {
+        OptionalLong offset = position.stream().mapToLong(Position::offset).findAny();
+        return new Json(id, position.map(Position::partition), offset, key, content);
     }
 
     /** Returns a result that has only an id. */

@@ -3,6 +3,7 @@ package io.sunder.histories.history.event;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.event.NemesisEvent.ClientsAwaited;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.event.NemesisEvent.Note;
@@ -25,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a {@link RunEvent} to the value in a history, and back. Only this class tells the type of an event from its
- * {@code f} and its keys, and accepts the forms of other tools.
+ * {@code f} and its keys, and accepts the free-form nemesis values of other tools. Its readers throw a {@link
+ * MalformedEventException} that names the invalid field.
  */
 public final class EventJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -33,112 +35,143 @@ public final class EventJson {
     /** Other tools may have faults of these names, so an event is such a note only if it lists problems. */
     private static final Set<NoteKind> AMBIGUOUS_NOTES = EnumSet.of(NoteKind.CLIENT, NoteKind.ALARM, NoteKind.WARNING);
 
+    private static final Set<String> FAULT_PHASES = Set.of("begin", "witness", "end");
+
+    /** The fields that identify a fault or a node, and precede the name of the event's type. */
+    private static final List<String> LEADING_FIELDS = List.of("id", "targets", "node", "incarnation");
+
+    private static final String VALUE = "value";
+
     private EventJson() {}
 
     static JsonNode write(RunEvent event) {
         ObjectNode json = NODES.objectNode();
         if (event instanceof PartitionReports all) {
-            all.reports().forEach((partition, report) -> json.set(partition.text(), RecordJson.write(report)));
+            all.reports().forEach((partition, report) -> json.set(partition.text(), StrictJson.MAPPER.valueToTree(report)));
             return json;
         } else if (event instanceof LocalStartOffsets starts) {
             starts.offsets().forEach((partition, offset) -> json.put(partition.text(), offset));
             return json;
         }
-        ObjectNode fields = RecordJson.write(event).without("f");
+        ObjectNode fields = StrictJson.MAPPER.valueToTree(event);
+        fields.remove("f");
         if (event instanceof Note
                 || event instanceof ClientsAwaited
                 || event instanceof HarnessPause
                 || event instanceof TraceCompleted) {
             json.put("id", event.f()).put("phase", "note").putArray("targets");
             fields.remove("kind");
-        } else if (fields.has("kind")) {
+        } else if (event instanceof QuorumEvent || event instanceof ApplicationEvent) {
             // The fields of the quorum's and the application's events follow their kind in alphabetical order.
             json.set("kind", fields.get("kind"));
             fields.propertyNames().stream().sorted().forEach(name -> json.set(name, fields.get(name)));
+        } else {
+            LEADING_FIELDS.stream().filter(fields::has).forEach(name -> json.set(name, fields.get(name)));
         }
         return json.setAll(fields);
     }
 
-    /**
-     * Rejects the value of a nemesis or observer event if it has evidence in a field that is not read.
-     *
-     * @throws MalformedEventException with the form that is expected instead
-     */
-    public static void validate(boolean ofObserver, String f, JsonNode value) {
-        if (ofObserver && value.path("partitions").isObject()) {
-            throw new MalformedEventException(
-                    "the partitions must be the keys of the observer's value, found them inside \"partitions\"");
-        } else if (f.equals(ClientsAwaited.F)
-                && !strings(value.path("problems")).isEmpty()) {
-            throw new MalformedEventException(
-                    "a progress note must list its clients as objects in \"pending\", found \"problems\"");
-        }
-    }
-
-    /** Reads an observer event, which occurred at {@code timeNanos}. Returns empty for an unknown kind. */
-    public static Optional<? extends ObserverEvent> observer(String f, JsonNode value, long timeNanos) {
+    /** Reads an observer event, which occurred at {@code timeNanos}. */
+    public static ObserverEvent observer(String f, JsonNode value, long timeNanos) {
         return switch (f) {
-            case NodeEvent.F -> RecordJson.read(NodeEvent.class, value).filter(event -> event.node() >= 0);
-            case RecoveryReport.F -> RecordJson.read(RecoveryReport.class, value);
-            case QuorumEvent.F -> RecordJson.read(QuorumEvent.class, value);
-            case ContractEvent.F -> ContractEvent.read(value);
-            case ApplicationEvent.F -> RecordJson.read(ApplicationEvent.class, value);
+            case NodeEvent.F -> StrictJson.read(value, VALUE, NodeEvent.class);
+            case RecoveryReport.F -> StrictJson.read(value, VALUE, RecoveryReport.class);
+            case QuorumEvent.F -> StrictJson.read(value, VALUE, QuorumEvent.class);
+            case ContractEvent.F -> StrictJson.read(value, VALUE, ContractEvent.class);
+            case ApplicationEvent.F -> StrictJson.read(value, VALUE, ApplicationEvent.class);
             case LocalStartOffsets.F -> {
                 Map<PartitionName, Long> offsets = new LinkedHashMap<>();
-                value.forEachEntry((name, offset) -> offsets.put(new PartitionName(name), offset.asLong(0)));
-                yield Optional.of(new LocalStartOffsets(offsets));
+                StrictJson.read(value, VALUE, ObjectNode.class)
+                        .forEachEntry((name, offset) ->
+                                offsets.put(new PartitionName(name), StrictJson.read(offset, name, Long.class)));
+                yield new LocalStartOffsets(offsets);
             }
-            default -> {
-                Map<PartitionName, PartitionReport> reports = new LinkedHashMap<>();
-                value.forEachEntry((name, row) ->
-                        report(row, timeNanos).ifPresent(report -> reports.put(new PartitionName(name), report)));
-                yield Optional.of(new PartitionReports(named(Source.values(), f).orElse(Source.CLUSTER), reports));
-            }
+            default -> reports(named(Source.values(), f), value, timeNanos);
         };
     }
 
-    private static Optional<? extends PartitionReport> report(JsonNode row, long timeNanos) {
-        if (!row.path("exists").booleanValue(true)) {
-            return Optional.of(new PartitionReport.Gone());
-        } else if (row.has("leader")) {
-            return RecordJson.read(PartitionReport.Leadership.class, row);
-        } else if (!row.path("replica").canConvertToInt()) {
-            return Optional.empty();
+    /** An event with an unknown {@code f} has no source, and may have any content besides reports. */
+    private static PartitionReports reports(Optional<Source> source, JsonNode value, long timeNanos) {
+        if (source.isPresent() && !value.isObject()) {
+            throw StrictJson.invalid(VALUE, "an object", value);
+        } else if (value.path("partitions").isObject()) {
+            throw new MalformedEventException(
+                    "the partitions must be the keys of the observer's value, found them inside \"partitions\"");
         }
-        Optional<LoggedChange> logged = RecordJson.read(
-                LoggedChange.class, NODES.objectNode().put("at", timeNanos).setAll((ObjectNode) row));
+        Map<PartitionName, PartitionReport> reports = new LinkedHashMap<>();
+        value.forEachEntry((name, row) -> {
+            if (source.isPresent() || row.has("exists") || row.has("leader") || row.has("replica")) {
+                report(name, row, timeNanos).ifPresent(report -> reports.put(new PartitionName(name), report));
+            }
+        });
+        return new PartitionReports(source.orElse(Source.CLUSTER), reports);
+    }
+
+    private static Optional<PartitionReport> report(String name, JsonNode row, long timeNanos) {
+        if (!StrictJson.field(row, "exists", Boolean.class).orElse(true)) {
+            return Optional.of(new PartitionReport.Gone());
+        } else if (row.has("leader") || !row.has("replica")) {
+            return Optional.of(StrictJson.read(row, name, PartitionReport.Leadership.class));
+        }
+        Optional<Class<? extends LoggedChange>> logged = loggedChange(row);
+        if (logged.isEmpty() && !row.has("at")) {
+            return Optional.of(StrictJson.read(row, name, PartitionReport.Polled.class));
+        }
         // Only a logged change has a time. One of an unknown kind is no response to the observer.
-        return logged.isPresent() || row.has("at") ? logged : RecordJson.read(PartitionReport.Polled.class, row);
+        JsonNode timed = NODES.objectNode().put("at", timeNanos).setAll((ObjectNode) row);
+        return logged.map(type -> StrictJson.read(timed, name, type));
+    }
+
+    private static Optional<Class<? extends LoggedChange>> loggedChange(JsonNode row) {
+        if (row.has("role")) {
+            return Optional.of(LoggedChange.RoleChange.class);
+        } else if (row.has("truncated-to")) {
+            return Optional.of(LoggedChange.Truncated.class);
+        } else if (StrictJson.field(row, "move-begun", Boolean.class).orElse(false)) {
+            return Optional.of(LoggedChange.BegunMove.class);
+        } else if (StrictJson.field(row, "moved", Boolean.class).orElse(false)) {
+            return Optional.of(LoggedChange.CompletedMove.class);
+        } else if (row.has("applied")) {
+            return Optional.of(LoggedChange.AppliedState.class);
+        }
+        return row.has("resigned-in") ? Optional.of(LoggedChange.Resignation.class) : Optional.empty();
     }
 
     /** Reads a nemesis event, which occurred at {@code timeNanos}. Returns empty for an unknown kind of note. */
-    public static Optional<? extends NemesisEvent> nemesis(String f, JsonNode value, long timeNanos) {
+    public static Optional<NemesisEvent> nemesis(String f, JsonNode value, long timeNanos) {
+        String phase = value.path("phase").asString("");
+        boolean isNote = phase.equals("note");
         if (!(value instanceof ObjectNode fields)) {
             return Optional.of(new NemesisEvent.Unpaired(f));
-        } else if (f.equals(HarnessPause.F) && value.path("from").isIntegralNumber()) {
-            return RecordJson.read(
-                    HarnessPause.class, NODES.objectNode().put("to", timeNanos).setAll(fields));
-        } else if (f.equals(TraceCompleted.F) && value.has("checksum")) {
-            return RecordJson.read(TraceCompleted.class, value);
+        } else if (f.equals(HarnessPause.F) && (isNote || value.has("from"))) {
+            JsonNode timed = NODES.objectNode().put("to", timeNanos).setAll(fields);
+            return Optional.of(StrictJson.read(timed, VALUE, HarnessPause.class));
+        } else if (f.equals(TraceCompleted.F) && (isNote || value.has("checksum"))) {
+            return Optional.of(StrictJson.read(value, VALUE, TraceCompleted.class));
         } else if (f.equals(ClientsAwaited.F) && (value.has("pending") || value.has("problems"))) {
-            return RecordJson.read(ClientsAwaited.class, value);
+            if (!StrictJson.list(value, "problems", String.class).isEmpty()) {
+                throw new MalformedEventException(
+                        "a progress note must list its clients as objects in \"pending\", found \"problems\"");
+            }
+            return Optional.of(new ClientsAwaited(StrictJson.list(value, "pending", NemesisEvent.PendingClient.class)));
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));
-        if (note.isPresent()) {
-            return Optional.of(new Note(note.get(), strings(value.path("problems"))));
-        } else if (value.path("phase").asString("").equals("note")) {
-            return Optional.empty();
+        if (note.isPresent() || isNote) {
+            return note.map(kind -> new Note(kind, StrictJson.list(value, "problems", String.class)));
         }
-        Optional<FaultEvent> fault =
-                value.hasNonNull("id") ? RecordJson.read(FaultEvent.class, completed(f, fields)) : Optional.empty();
-        return fault.isPresent() ? fault : Optional.of(new NemesisEvent.Unpaired(f));
+        // A value with all three fields is meant as Sunder's, so that an unknown phase is an error.
+        boolean isFault = value.has("id") && value.has("phase") && (FAULT_PHASES.contains(phase) || value.has("targets"));
+        return Optional.of(
+                isFault ? StrictJson.read(completed(f, fields), VALUE, FaultEvent.class) : new NemesisEvent.Unpaired(f));
     }
 
-    /** Returns the fields of a fault's event as Sunder writes them. A blank text counts as missing. */
+    /** Returns the fields of a fault's event as Sunder writes them. A blank description counts as missing. */
     private static ObjectNode completed(String f, ObjectNode value) {
-        ObjectNode fields = value.deepCopy()
-                .removeIf(field -> field.isString() && field.asString().isBlank());
+        ObjectNode fields = value.deepCopy();
+        Stream.of("trigger", "witness", "note", "error")
+                .filter(name -> value.path(name).isString() && value.get(name).asString().isBlank())
+                .forEach(fields::remove);
         if (!fields.hasNonNull("witness") && value.path("phase").asString("").equals("witness")) {
             String others = value.propertyStream()
                     .filter(field ->
@@ -147,17 +180,14 @@ public final class EventJson {
                     .collect(Collectors.joining(", "));
             fields.put("witness", others.isEmpty() ? "seen" : others);
         }
-        List<String> targets = strings(value.path("targets"));
-        return fields.put("f", f)
-                .putPOJO("targets", targets)
-                .putPOJO("effects", FaultEffects.of(f, targets, value.path("effects")));
-    }
-
-    /** Reads a list of strings. A single value is accepted as a list of one. */
-    private static List<String> strings(JsonNode found) {
-        return found.isValueNode() && !found.isNull()
-                ? List.of(text(found))
-                : found.valueStream().map(EventJson::text).toList();
+        List<String> targets = StrictJson.list(value, "targets", JsonNode.class).stream()
+                .map(target -> StrictJson.identifier(target, "each of the targets"))
+                .toList();
+        targets.forEach(fields.putArray("targets")::add);
+        if (!fields.hasNonNull("effects") && value.path("phase").asString("").equals("begin")) {
+            fields.set("effects", StrictJson.MAPPER.valueToTree(FaultEffects.implied(f, targets)));
+        }
+        return fields.put("f", f).put("id", StrictJson.identifier(value.path("id"), "id"));
     }
 
     private static String text(JsonNode node) {

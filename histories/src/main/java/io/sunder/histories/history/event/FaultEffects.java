@@ -1,9 +1,10 @@
 package io.sunder.histories.history.event;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.TopicIncarnations;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,8 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The effects of a fault and their targets, as recorded in the field {@code effects} of its begin event:
@@ -127,41 +130,35 @@ public final class FaultEffects {
         return new FaultEffects(Map.of(), offsets);
     }
 
-    /**
-     * Returns the recorded effects or, if the event has none, the default effects of the fault kind. An unknown kind
-     * has no effects.
-     *
-     * @param recorded the event's field {@code effects}; may be a missing node
-     */
-    public static FaultEffects of(String kind, List<String> targets, JsonNode recorded) {
+    /** Returns the effects of a fault whose event has none, from its kind. An unknown kind has no effects. */
+    public static FaultEffects implied(String kind, List<String> targets) {
         List<String> links = targets.stream().map(LinkNames::recorded).toList();
-        Map<String, Long> offsets = new TreeMap<>();
-        recorded.path(RECORD_DELETION)
-                .forEach(one -> offsets.put(
-                        one.path("partition").asString(""), one.path("before").asLong(0)));
-        FaultEffects effects = deletingBefore(offsets);
-        for (Effect effect : Effect.values()) {
-            effects = effects.and(effect.on(
-                    recorded.isObject() ? recordedTargets(effect, recorded) : defaultTargets(effect, kind, links)));
-        }
-        return effects;
+        return Stream.of(Effect.values())
+                .map(effect -> effect.on(defaultTargets(effect, kind, links)))
+                .reduce(NONE, FaultEffects::and);
     }
 
-    private static List<String> recordedTargets(Effect effect, JsonNode recorded) {
-        List<String> affected = new ArrayList<>();
-        JsonNode targets = recorded.path(effect.json());
-        if (targets.isArray()) {
-            targets.forEach(target -> affected.add(target.asString("")));
+    private record Deletion(long before, String partition) {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static FaultEffects ofJson(ObjectNode recorded) {
+        Map<String, Long> offsets = StrictJson.list(recorded, RECORD_DELETION, Deletion.class).stream()
+                .collect(Collectors.toMap(Deletion::partition, Deletion::before, Math::max));
+        return Stream.of(Effect.values())
+                .map(effect -> effect.on(StrictJson.list(recorded, effect.json(), JsonNode.class).stream()
+                        .map(target -> recordedTarget(effect, target))
+                        .toList()))
+                .reduce(deletingBefore(offsets), FaultEffects::and);
+    }
+
+    private static String recordedTarget(Effect effect, JsonNode target) {
+        String name = StrictJson.identifier(target, effect.json());
+        if (!effect.onNodes) {
+            return effect == Effect.PARTITION ? LinkNames.recorded(name) : name;
+        } else if (!ID.matcher(name).matches()) {
+            throw StrictJson.invalid(effect.json(), "a list of node ids", target);
         }
-        if (effect == Effect.PARTITION) {
-            affected.replaceAll(LinkNames::recorded);
-        }
-        return effect.onNodes
-                ? affected.stream()
-                        .filter(target -> ID.matcher(target).matches())
-                        .flatMap(target -> ids(target, 1))
-                        .toList()
-                : affected;
+        return Integer.valueOf(name).toString();
     }
 
     private static List<String> defaultTargets(Effect effect, String kind, List<String> targets) {

@@ -1,7 +1,9 @@
 package io.sunder.histories.history.event;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.sunder.histories.history.StrictJson.Minimum;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,6 +12,7 @@ import java.util.OptionalLong;
  * A phase of a fault. Its {@code f} is the fault's kind, such as {@code blackhole}. A {@code witness} is evidence that
  * the fault took effect, and an {@code error} says why it could not be injected or healed.
  */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "phase")
 public sealed interface FaultEvent extends NemesisEvent {
     /** Returns the name that pairs the phases of a fault. */
     String id();
@@ -18,15 +21,15 @@ public sealed interface FaultEvent extends NemesisEvent {
     List<String> targets();
 
     /** Returns whether the fault preceded the workload, so that the event was recorded later than it occurred. */
-    @JsonField(sparse = true)
+    @OmittedIfEmpty
     boolean atStart();
 
     /** Returns whether a run can be valid although the fault had no effect. */
-    @JsonField(sparse = true)
+    @OmittedIfEmpty
     boolean optional();
 
     /** Precedes the injection. {@code trigger} describes the condition that the fault had waited for. */
-    @Tag(key = "phase", value = "begin", position = 3)
+    @JsonTypeName("begin")
     record Begun(
             String f,
             String id,
@@ -40,7 +43,7 @@ public sealed interface FaultEvent extends NemesisEvent {
             implements FaultEvent {}
 
     /** Follows the first sign that the fault has taken effect. */
-    @Tag(key = "phase", value = "witness", position = 3)
+    @JsonTypeName("witness")
     record Witnessed(String f, String id, List<String> targets, boolean optional, String witness, boolean atStart)
             implements FaultEvent {}
 
@@ -50,7 +53,7 @@ public sealed interface FaultEvent extends NemesisEvent {
      * @param note why the fault had no effect
      * @param healInvoked all events below this index preceded the first attempt to heal
      */
-    @Tag(key = "phase", value = "end", position = 3)
+    @JsonTypeName("end")
     record Ended(
             String f,
             String id,
@@ -60,7 +63,7 @@ public sealed interface FaultEvent extends NemesisEvent {
             Optional<String> note,
             Optional<String> error,
             Optional<ErrorSource> errorSource,
-            OptionalLong healInvoked,
+            @Minimum(0) OptionalLong healInvoked,
             boolean atStart)
             implements FaultEvent {}
 

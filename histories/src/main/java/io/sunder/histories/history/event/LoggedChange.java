@@ -1,17 +1,20 @@
 package io.sunder.histories.history.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.sunder.histories.history.ContractJson;
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
+import io.sunder.histories.history.StrictJson.Minimum;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.OptionalLong;
 
 /** A change of a replica that its broker has logged. A {@code logEnd} is a log end offset. */
 public sealed interface LoggedChange extends PartitionReport {
-    @JsonField("replica")
+    @JsonProperty("replica")
+    @Minimum(0)
     int broker();
 
     /** Returns the time of the change, in nanoseconds since the start of the run, rounded down to a millisecond. */
-    @JsonField("at")
+    @JsonProperty("at")
     long time();
 
     /** The role of a replica. */
@@ -29,10 +32,10 @@ public sealed interface LoggedChange extends PartitionReport {
     record RoleChange(
             int broker,
             long time,
-            @JsonField(identifies = true) Role role,
-            long epoch,
-            @JsonField("leo") long logEnd,
-            @JsonField("hw") long highWatermark)
+            Role role,
+            @JsonProperty(defaultValue = "-1") long epoch,
+            @JsonProperty(value = "leo", defaultValue = "-1") long logEnd,
+            @JsonProperty(value = "hw", defaultValue = "-1") long highWatermark)
             implements LoggedChange {}
 
     /**
@@ -44,20 +47,29 @@ public sealed interface LoggedChange extends PartitionReport {
     record Truncated(
             int broker,
             long time,
-            @JsonField(identifies = true) long truncatedTo,
-            @JsonField("leo") OptionalLong logEnd,
+            long truncatedTo,
+            @JsonProperty("leo") OptionalLong logEnd,
 
-            @JsonField(sparse = true) boolean recovery)
+            @OmittedIfEmpty boolean recovery)
             implements LoggedChange {}
 
     /** The start of a move between log directories, at which the broker created a future log. */
-    @Tag(key = "move-begun", value = "true", position = 2)
-    record BegunMove(int broker, long time) implements LoggedChange {}
+    record BegunMove(int broker, long time) implements LoggedChange {
+        @JsonProperty
+        boolean moveBegun() {
+            return true;
+        }
+    }
 
     /** The end of a move between log directories, at which the running broker replaced its log with the future log. */
-    @Tag(key = "moved", value = "true", position = 2)
+    @JsonPropertyOrder({"replica", "at", "moved"})
     record CompletedMove(
-            int broker, long time, @JsonField("leo") long logEnd) implements LoggedChange {}
+            int broker, long time, @JsonProperty("leo") long logEnd) implements LoggedChange {
+        @JsonProperty
+        boolean moved() {
+            return true;
+        }
+    }
 
     /**
      * The leader has applied a state of the partition within its leader epoch.
@@ -67,9 +79,9 @@ public sealed interface LoggedChange extends PartitionReport {
     record AppliedState(
             int broker,
             long time,
-            @JsonField(value = "applied", identifies = true) long partitionEpoch,
-            @JsonField("hw") OptionalLong highWatermark,
-            @JsonField(sparse = true) boolean fromResponse)
+            @JsonProperty("applied") long partitionEpoch,
+            @JsonProperty("hw") OptionalLong highWatermark,
+            @OmittedIfEmpty boolean fromResponse)
             implements LoggedChange {}
 
     /** The broker has unloaded the coordinator of the partition, because another broker leads it in {@code epoch}. */
@@ -77,6 +89,6 @@ public sealed interface LoggedChange extends PartitionReport {
             int broker,
             long time,
 
-            @JsonField(value = "resigned-in", identifies = true)
+            @JsonProperty("resigned-in")
             long epoch) implements LoggedChange {}
 }

@@ -1,6 +1,7 @@
 package io.sunder.histories.history.event;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.List;
 
 /**
@@ -14,12 +15,12 @@ import java.util.List;
  */
 public record MetadataDifference(
         int broker,
-        @JsonField(value = "of", absent = "metadata") Aspect aspect,
-        String subject,
-        String committed,
-        String reported,
-        @JsonField(absent = "0") long idleMs,
-        @JsonField(sparse = true) List<String> misplaced) {
+        @JsonProperty("of") Aspect aspect,
+        @JsonProperty(defaultValue = "\"\"") String subject,
+        @JsonProperty(defaultValue = "\"\"") String committed,
+        @JsonProperty(defaultValue = "\"\"") String reported,
+        long idleMs,
+        @OmittedIfEmpty List<String> misplaced) {
     public MetadataDifference {
         misplaced = List.copyOf(misplaced);
     }

@@ -2,7 +2,7 @@ package io.sunder.histories.history.event;
 
 import static io.sunder.histories.history.ContractJson.jsonName;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /** An event of the process {@code nemesis}: a phase of a fault, or a note on the run. */
@@ -84,7 +84,7 @@ public sealed interface NemesisEvent extends RunEvent
             long from,
             long to,
 
-            @JsonField(value = "by", absent = "the harness was paused")
+            @JsonProperty(value = "by", defaultValue = "\"the harness was paused\"")
             String cause) implements NemesisEvent {
         static final String F = "harness";
 

@@ -2,20 +2,24 @@ package io.sunder.histories.history.event;
 
 import static io.sunder.histories.history.ContractJson.jsonName;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.sunder.histories.history.StrictJson.Minimum;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** An observer event about one node. An incarnation is one run of the node's process. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "state")
 public sealed interface NodeEvent extends ObserverEvent {
     /** The {@code f} of the events. */
     String F = "node";
 
+    @Minimum(0)
     int node();
 
-    @JsonField(absent = "node")
+    @JsonProperty(defaultValue = "\"node\"")
     Role role();
 
     /** Returns the role and the id, such as {@code broker-2}. */
@@ -43,8 +47,8 @@ public sealed interface NodeEvent extends ObserverEvent {
     }
 
     /** Precedes the launch of an incarnation. */
-    @Tag(key = "state", value = "started", position = 2)
-    record Started(int node, int incarnation, Role role) implements NodeEvent {}
+    @JsonTypeName("started")
+    record Started(int node, @JsonProperty(defaultValue = "-1") int incarnation, Role role) implements NodeEvent {}
 
     /**
      * Follows the end of an incarnation.
@@ -52,10 +56,10 @@ public sealed interface NodeEvent extends ObserverEvent {
      * @param cause empty if the exit is not to be checked
      * @param exception the last error in the node's log, which decides no verdict
      */
-    @Tag(key = "state", value = "exited", position = 2)
+    @JsonTypeName("exited")
     record Exited(
             int node,
-            int incarnation,
+            @JsonProperty(defaultValue = "-1") int incarnation,
             Role role,
             Optional<ExitCause> cause,
             OptionalInt status,
@@ -63,6 +67,6 @@ public sealed interface NodeEvent extends ObserverEvent {
             implements NodeEvent {}
 
     /** A broker has reported one of its log directories as offline. */
-    @Tag(key = "state", value = "log-dir-offline", position = 1)
-    record LogDirOffline(int node, Role role, String logDir, OptionalLong asOf) implements NodeEvent {}
+    @JsonTypeName("log-dir-offline")
+    record LogDirOffline(int node, Role role, String logDir, @Minimum(0) OptionalLong asOf) implements NodeEvent {}
 }

@@ -43,6 +43,6 @@ public sealed interface ObserverEvent extends RunEvent
         }
     }
 
-    /** A step of the final read for external clients. It consists of the trace's types, and so converts itself. */
+    /** A step of the final read for external clients. It consists of the trace's types. */
     non-sealed interface External extends ObserverEvent {}
 }

@@ -1,7 +1,8 @@
 package io.sunder.histories.history.event;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.StrictJson.Minimum;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,14 +20,14 @@ public sealed interface PartitionReport
      * @param gap whether the source may have had other states since its previous report
      */
     record Leadership(
-            int leader,
-            int epoch,
-            List<Integer> isr,
-            Optional<List<Integer>> elr,
+            @Minimum(-1) int leader,
+            @JsonProperty(defaultValue = "-1") @Minimum(-1) int epoch,
+            @Minimum(0) List<Integer> isr,
+            @Minimum(0) Optional<List<Integer>> elr,
             Optional<String> topicId,
-            Optional<List<Integer>> reportedBy,
-            OptionalLong asOf,
-            @JsonField(sparse = true) boolean gap)
+            @Minimum(0) Optional<List<Integer>> reportedBy,
+            @Minimum(0) OptionalLong asOf,
+            @OmittedIfEmpty boolean gap)
             implements PartitionReport {
         public Leadership {
             leader = Math.max(-1, leader);
@@ -48,15 +49,19 @@ public sealed interface PartitionReport
     }
 
     /** The cluster reports that the partition does not exist. */
-    @Tag(key = "exists", value = "false")
-    record Gone() implements PartitionReport {}
+    record Gone() implements PartitionReport {
+        @JsonProperty
+        boolean exists() {
+            return false;
+        }
+    }
 
     /** The response of a replica to the observer. All but the broker is absent if it has stopped responding. */
     record Polled(
-            @JsonField("replica") int broker,
-            OptionalLong epoch,
-            @JsonField("leo") OptionalLong logEnd,
-            @JsonField("hw") OptionalLong highWatermark,
-            OptionalLong asOf)
+            @JsonProperty("replica") @Minimum(0) int broker,
+            @Minimum(-1) OptionalLong epoch,
+            @JsonProperty("leo") @Minimum(-1) OptionalLong logEnd,
+            @JsonProperty("hw") @Minimum(-1) OptionalLong highWatermark,
+            @Minimum(0) OptionalLong asOf)
             implements PartitionReport {}
 }

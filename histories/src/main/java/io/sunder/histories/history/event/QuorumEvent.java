@@ -1,14 +1,16 @@
 package io.sunder.histories.history.event;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.event.RecordJson.JsonField;
-import io.sunder.histories.history.event.RecordJson.Tag;
 import java.util.List;
 
 /**
  * The value of an observer event about the controller quorum or the cluster's metadata. The events are specified in
  * {@code docs/reference/history-format.md}. Controllers have Sunder's ids, from 101.
  */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 public sealed interface QuorumEvent extends ObserverEvent {
     /** The {@code f} of the events. */
     String F = "quorum";
@@ -22,7 +24,7 @@ public sealed interface QuorumEvent extends ObserverEvent {
     String describe();
 
     /** A voter set in the committed metadata log, and the offset from which it applies. */
-    @Tag("voters")
+    @JsonTypeName("voters")
     record CommittedVoterSet(long offset, List<Integer> voters) implements QuorumEvent {
         public CommittedVoterSet {
             voters = voters.stream().sorted().toList();
@@ -38,7 +40,7 @@ public sealed interface QuorumEvent extends ObserverEvent {
      * The voter set that a leader reported while its whole log was committed. All voter sets in that log were recorded
      * before this event.
      */
-    @Tag("leader")
+    @JsonTypeName("leader")
     record LeaderVoterSet(int controller, int epoch, List<Integer> voters) implements QuorumEvent {
         public LeaderVoterSet {
             voters = voters.stream().sorted().toList();
@@ -51,12 +53,12 @@ public sealed interface QuorumEvent extends ObserverEvent {
     }
 
     /** The invocation or the completion of one request that creates and deletes keys. No key is created twice. */
-    @Tag("write")
+    @JsonTypeName("write")
     record MetadataWrite(
             EventType type,
             int controller,
-            @JsonField("create") List<Integer> created,
-            @JsonField("delete") List<Integer> deleted)
+            @JsonProperty("create") List<Integer> created,
+            @JsonProperty("delete") List<Integer> deleted)
             implements QuorumEvent {
         public MetadataWrite {
             created = List.copyOf(created);
@@ -76,7 +78,7 @@ public sealed interface QuorumEvent extends ObserverEvent {
     }
 
     /** All keys in the metadata of a broker, at some time before the event. */
-    @Tag("read")
+    @JsonTypeName("read")
     record MetadataRead(int broker, List<Integer> keys) implements QuorumEvent {
         public MetadataRead {
             keys = keys.stream().sorted().toList();
@@ -95,8 +97,8 @@ public sealed interface QuorumEvent extends ObserverEvent {
      * @param current the nodes that have such a write
      * @param behind the other nodes
      */
-    @Tag("recovery")
-    record MetadataRecovery(@JsonField(absent = "0") long waitedMs, List<Integer> current, List<Integer> behind)
+    @JsonTypeName("recovery")
+    record MetadataRecovery(long waitedMs, List<Integer> current, List<Integer> behind)
             implements QuorumEvent {
         public MetadataRecovery {
             current = List.copyOf(current);
@@ -114,7 +116,7 @@ public sealed interface QuorumEvent extends ObserverEvent {
      *
      * @param agreeing the brokers that did; a broker that could not be compared is in neither list
      */
-    @Tag("comparison")
+    @JsonTypeName("comparison")
     record MetadataComparison(List<Integer> agreeing, List<MetadataDifference> differences) implements QuorumEvent {
         public MetadataComparison {
             agreeing = agreeing.stream().sorted().toList();

@@ -1,6 +1,8 @@
 package io.sunder.histories.history.event;
 
-import io.sunder.histories.history.event.RecordJson.JsonField;
+import com.fasterxml.jackson.annotation.JsonGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.StrictJson.Minimum;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -9,13 +11,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * The state of the cluster when the wait for its recovery ended: the value of the observer's {@code recovery} event.
  *
  * <p>An idle time counts from the last progress, and includes only the time during which Sunder was observing. A node
- * that is starting or changes its state, and a change of the controller's state, are progress for every partition. A field
- * that a history lacks has a value from which no stall can be concluded.
+ * that is starting or changes its state, and a change of the controller's state, are progress for every partition.
  *
  * @param limitMs the idle time after which a partition or a replica counts as stalled
  * @param retryTimeoutMs the longest time for which the cluster's settings let a correct node wait before it retries
@@ -25,15 +29,10 @@ import java.util.TreeMap;
  *     directories
  */
 public record RecoveryReport(
-        @JsonField(absent = "" + Long.MAX_VALUE) long limitMs,
-        @JsonField(absent = "" + Long.MAX_VALUE) long retryTimeoutMs,
-        @JsonField(absent = "starting") NodeStatus controller,
-
-        @JsonField(
-                entry = {"node", "state"},
-                absent = "starting")
-        Map<Integer, NodeStatus> nodes,
-
+        long limitMs,
+        long retryTimeoutMs,
+        NodeStatus controller,
+        @JsonDeserialize(converter = RecoveryReport.NodesById.class) Map<Integer, NodeStatus> nodes,
         List<PartitionStatus> partitions,
         Optional<List<Integer>> outage)
         implements ObserverEvent {
@@ -58,14 +57,19 @@ public record RecoveryReport(
      * @param replicas empty if no broker described the partition
      */
     public record PartitionStatus(
-            @JsonField("partition") String name,
+            @JsonProperty("partition") String name,
             boolean recovered,
-            @JsonField(absent = "-1") OptionalInt leader,
-            @JsonField(absent = "0") long idleMs,
+            OptionalInt leader,
+            @Minimum(0) long idleMs,
             List<ReplicaStatus> replicas) {
         public PartitionStatus {
             leader = leader.stream().filter(id -> id >= 0).findAny();
             replicas = List.copyOf(replicas);
+        }
+
+        @JsonGetter("leader")
+        int leaderId() {
+            return leader.orElse(-1);
         }
 
         /** Returns a text such as {@code orders-0 (leader 2, ISR [2, 3] of [1, 2, 3])}. */
@@ -91,8 +95,8 @@ public record RecoveryReport(
     public record ReplicaStatus(
             int node,
             boolean inSync,
-            @JsonField("leo") OptionalLong logEndOffset,
-            @JsonField(absent = "0") long idleMs) {
+            @JsonProperty("leo") OptionalLong logEndOffset,
+            @Minimum(0) long idleMs) {
         public ReplicaStatus {
             logEndOffset = logEndOffset.stream().filter(offset -> offset >= 0).findAny();
         }
@@ -101,6 +105,23 @@ public record RecoveryReport(
     public RecoveryReport {
         nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
         partitions = List.copyOf(partitions);
+    }
+
+    /** An entry of {@code nodes}, which a history has as a list. */
+    record NodeEntry(@Minimum(0) int node, NodeStatus state) {}
+
+    static final class NodesById extends StdConverter<List<NodeEntry>, Map<Integer, NodeStatus>> {
+        @Override
+        public Map<Integer, NodeStatus> convert(List<NodeEntry> entries) {
+            return entries.stream().collect(Collectors.toMap(NodeEntry::node, NodeEntry::state));
+        }
+    }
+
+    @JsonGetter("nodes")
+    List<NodeEntry> nodeEntries() {
+        return nodes.entrySet().stream()
+                .map(entry -> new NodeEntry(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     /** Returns a copy for a wait during an outage of these nodes. */

@@ -62,7 +62,9 @@ public final class BoundedTree {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             addCost(NODE_COST + name.length());
             parser.nextToken();
-            node.set(name, value(parser));
+            if (node.replace(name, value(parser)) != null) {
+                throw new MalformedEventException("an object has the field " + name + " twice");
+            }
         }
         return node;
     }

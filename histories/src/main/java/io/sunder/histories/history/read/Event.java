@@ -227,15 +227,14 @@ public final class Event {
         return value;
     }
 
-    /** For an observer event, reads its value. Returns empty for a kind that this version does not know. */
-    public Optional<ObserverEvent> observed() {
-        return value.flatMap(json -> EventJson.observer(f, json, time));
+    /** For an observer event, reads its value. */
+    public ObserverEvent observed() {
+        return EventJson.observer(f, value.orElse(MissingNode.getInstance()), time);
     }
 
     /** For a nemesis event, reads its value. Returns empty for a kind of note that this version does not know. */
     public Optional<NemesisEvent> nemesis() {
-        return EventJson.nemesis(f, value.orElse(MissingNode.getInstance()), time)
-                .map(NemesisEvent.class::cast);
+        return EventJson.nemesis(f, value.orElse(MissingNode.getInstance()), time);
     }
 
     public int sends() {

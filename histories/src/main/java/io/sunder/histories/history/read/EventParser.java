@@ -4,11 +4,11 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
-import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.read.ReplicaLogs.ReplicaReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -24,6 +24,13 @@ public final class EventParser {
     private static final EventType[] TYPES = EventType.values();
     private static final OperationKind[] KINDS = OperationKind.values();
 
+    /** The fields whose parsers describe an invalid element without naming the field. */
+    private static final Set<String> NESTED_FIELDS =
+            Set.of("value", "record-keys", "tombstones", "consumed", "leader-epochs", "truncated");
+
+    private static final Set<OperationKind> RETURN_OFFSETS =
+            Set.of(OperationKind.END_OFFSETS, OperationKind.COMMIT, OperationKind.COMMITTED_OFFSETS);
+
     private final JsonMapper mapper;
     private final MicroOps microOps;
     private final ReplicaReads replicaReads;
@@ -34,7 +41,11 @@ public final class EventParser {
     private boolean hasProcess;
     private boolean hasType;
     private boolean hasF;
+    private boolean listsPartitions;
     private long lastTime;
+
+    /** The error for a field of the wrong type, if the event turns out to be a known operation of a client. */
+    private @Nullable String wrongType;
 
     public EventParser(JsonMapper mapper, PartitionIds partitions, ValueIds values) {
         this.mapper = mapper;
@@ -83,10 +94,12 @@ public final class EventParser {
         hasProcess = false;
         hasType = false;
         hasF = false;
+        listsPartitions = false;
+        wrongType = null;
         JsonNode deferredValue = null;
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
-            deferredValue = field(name, parser, deferredValue);
+            deferredValue = namedField(name, parser, deferredValue);
         }
         requireComplete();
         if (event.error != null && event.truncated.isEmpty()) {
@@ -95,8 +108,22 @@ public final class EventParser {
         if (deferredValue != null) {
             try (JsonParser tokens = mapper.treeAsTokens(deferredValue)) {
                 tokens.nextToken();
-                value(tokens);
+                namedField("value", tokens, null);
             }
+        }
+        if (wrongType != null && event.process >= 0 && event.kind != OperationKind.OTHER) {
+            throw new MalformedEventException(wrongType);
+        } else if (listsPartitions && event.type == EventType.OK && RETURN_OFFSETS.contains(event.kind)) {
+            throw new MalformedEventException(
+                    "the value of a completed " + event.f + " must be a map from partition to offset, found a list");
+        }
+    }
+
+    private @Nullable JsonNode namedField(String name, JsonParser parser, @Nullable JsonNode deferredValue) {
+        try {
+            return field(name, parser, deferredValue);
+        } catch (MalformedEventException e) {
+            throw NESTED_FIELDS.contains(name) ? new MalformedEventException(name + ": " + e.getMessage()) : e;
         }
     }
 
@@ -107,8 +134,8 @@ public final class EventParser {
             case "process" -> process(parser);
             case "type" -> type(parser);
             case "f" -> f(parser);
-            case "auto-commit" -> event.autoCommit = parser.currentToken() == JsonToken.VALUE_TRUE;
-            case "seek-to-beginning?" -> event.seekToBeginning = parser.currentToken() == JsonToken.VALUE_TRUE;
+            case "auto-commit" -> event.autoCommit = isFlag(parser) && parser.getBooleanValue();
+            case "seek-to-beginning?" -> event.seekToBeginning = isFlag(parser) && parser.getBooleanValue();
             case "commit-invoked" -> {
                 if (parser.currentToken() != JsonToken.VALUE_NULL) {
                     event.commitInvoked = Tokens.nonNegative(parser, "commit-invoked");
@@ -119,7 +146,7 @@ public final class EventParser {
                 parser.skipChildren();
             }
             case "acks" -> acks(parser);
-            case "idempotence" -> idempotence(parser);
+            case "idempotence" -> event.idempotence = isFlag(parser) ? parser.getBooleanValue() : null;
             case "producer" -> producer(parser);
             case "group" -> group(parser);
             case "record-keys" -> {
@@ -143,34 +170,40 @@ public final class EventParser {
         return deferredValue;
     }
 
-    /** Ignores values other than {@code "0"}, {@code "1"} and {@code "all"}: other tools may use the field name. */
-    private void acks(JsonParser parser) {
-        if (parser.currentToken() == JsonToken.VALUE_STRING) {
-            for (Acks candidate : ACKS) {
-                if (Tokens.isString(parser, candidate.json())) {
-                    event.acks = candidate;
-                }
-            }
-        } else {
+    /**
+     * Skips a value of the wrong type; null stands for an absent field. The error is deferred, because the nemesis and
+     * the operations of other tools may use the field's name for something else.
+     */
+    private void reject(JsonParser parser, String expected) {
+        if (parser.currentToken() != JsonToken.VALUE_NULL) {
+            wrongType = parser.currentName() + " must be " + expected + ", found " + Tokens.quoted(parser);
             parser.skipChildren();
         }
     }
 
-    /** Ignores values other than booleans: other tools may use the field name. */
-    private void idempotence(JsonParser parser) {
+    private boolean isFlag(JsonParser parser) {
         if (parser.currentToken().isBoolean()) {
-            event.idempotence = parser.currentToken() == JsonToken.VALUE_TRUE;
-        } else {
-            parser.skipChildren();
+            return true;
         }
+        reject(parser, "true or false");
+        return false;
     }
 
-    /** Ignores values other than integers: other tools may use the field name. */
+    private void acks(JsonParser parser) {
+        for (Acks candidate : ACKS) {
+            if (parser.currentToken() == JsonToken.VALUE_STRING && Tokens.isString(parser, candidate.json())) {
+                event.acks = candidate;
+                return;
+            }
+        }
+        reject(parser, "\"0\", \"1\" or \"all\"");
+    }
+
     private void producer(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             event.producer = Tokens.nonNegative(parser, "producer");
         } else {
-            parser.skipChildren();
+            reject(parser, "an integer");
         }
     }
 
@@ -187,7 +220,7 @@ public final class EventParser {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
             event.groupName = parser.getString();
         } else {
-            parser.skipChildren();
+            reject(parser, "a string");
         }
     }
 
@@ -238,7 +271,7 @@ public final class EventParser {
     /** Parses {@code {"orders-0":[675,204]}}: a position and a divergent offset, of which either may be null. */
     private void truncated(JsonParser parser) {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
-            parser.skipChildren(); // other tools may use the field name
+            reject(parser, "a map from partition to offsets");
             return;
         }
         List<TruncatedPosition> positions = new ArrayList<>();
@@ -338,15 +371,19 @@ public final class EventParser {
 
     private void value(JsonParser parser) {
         if (event.process < 0) {
-            JsonNode value = BoundedTree.read(parser);
-            EventJson.validate(event.process == Event.OBSERVER, event.f, value);
-            event.value = Optional.of(value);
+            event.value = Optional.of(BoundedTree.read(parser));
             return;
         }
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
             case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, READ_COMPLETE, COMMITTED_OFFSETS -> partitions(parser);
-            case INIT_TRANSACTIONS, OPEN_TRANSACTIONS -> event.value = Optional.of(BoundedTree.read(parser));
+            case INIT_TRANSACTIONS -> {
+                if (parser.currentToken() != JsonToken.VALUE_NULL) {
+                    Tokens.requireString(parser, "a transactional id");
+                    event.value = Optional.of(BoundedTree.read(parser));
+                }
+            }
+            case OPEN_TRANSACTIONS -> event.value = Optional.of(BoundedTree.read(parser));
             case REBALANCE -> rebalance(parser);
             case ACKNOWLEDGE -> acknowledged(parser);
             case REPLICA_READ -> replicaReads.read(parser, event);
@@ -360,6 +397,7 @@ public final class EventParser {
         if (token == JsonToken.START_ARRAY) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 event.addPartition(microOps.partition(parser), Event.UNKNOWN_OFFSET);
+                listsPartitions = true;
             }
         } else if (token == JsonToken.START_OBJECT
                 && event.kind != OperationKind.ASSIGN
@@ -389,7 +427,9 @@ public final class EventParser {
         if (!missing.isEmpty()) {
             throw new MalformedEventException("the event has no " + missing);
         }
-        if (event.time < 0) {
+        if (event.time < -1) { // Jepsen writes -1 for an unknown time
+            throw new MalformedEventException("time must not be negative, found " + event.time);
+        } else if (event.time < 0) {
             event.time = lastTime; // a history without times can still be checked
         }
         lastTime = event.time;

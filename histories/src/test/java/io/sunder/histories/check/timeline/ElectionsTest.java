@@ -39,7 +39,7 @@ class ElectionsTest {
         List<Election> changes = changes("""
                 observer: a 1 epoch=3 isr=1,2,3
                 observer: a 1 epoch=3 isr=1
-                observer: a null epoch=4 isr=1
+                observer: a -1 epoch=4 isr=1
                 observer: a 2 epoch=5 isr=2
                 """);
         assertEquals(1, changes.size());

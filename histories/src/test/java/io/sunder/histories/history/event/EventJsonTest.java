@@ -1,7 +1,9 @@
 package io.sunder.histories.history.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import java.util.Optional;
@@ -52,6 +54,10 @@ class EventJsonTest {
             Results application {'kind':'results','last':false,'of':'actual','output':0,'results':[\
             {'id':'317','partition':'b-0','offset':12,'key':'k','content':'x'},{'id':'318'}]}
             ResultsUnavailable application {'kind':'results-unavailable','of':'expected','output':1,'problem':'x'}
+            InputSent application {'kind':'input','detail':'x','input':17,'key':'k','state':'failed'}
+            InputRepeated application {'kind':'repeat','input':21,'original':17}
+            Changed contract {'kind':'changed','topic':'a','not-before':0,'contract':{'min-insync-replicas':1}}
+            Applied contract {'kind':'applied','topic':'a','broker':2}
             Begun kill {'id':'f','targets':['broker-2'],'phase':'begin','optional':true,'effects':{'crash':[2]},'trigger':'x'}
             Witnessed cut {'id':'f','targets':['2>1'],'phase':'witness','witness':'x','at-start':true}
             Ended cut {'id':'f','targets':[],'phase':'end','witness':'w','note':'n','error':'e','error-source':'cluster','heal-invoked':4}
@@ -79,25 +85,40 @@ class EventJsonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            cluster  | {'a':{'leader':null,'isr':[1,'x']}}                | {'a':{'leader':-1,'epoch':-1,'isr':[1]}}
-            replica  | {'a':{'replica':3,'resigned-in':1},'b':4}          | {'a':{'replica':3,'at':7,'resigned-in':1}}
+            cluster  | {'a':{'leader':-1,'isr':[1],'x':2}}                | {'a':{'leader':-1,'epoch':-1,'isr':[1]}}
+            replica  | {'a':{'replica':3,'resigned-in':1}}                | {'a':{'replica':3,'at':7,'resigned-in':1}}
             replica  | {'a':{'replica':3,'at':1,'new':2,'hw':4}}          | {}
-            node     | {'node':2,'state':'exited','cause':'new'}          | {'node':2,'incarnation':-1,'state':'exited','role':'node'}
-            recovery | {'nodes':[{'node':3,'state':'new'}],'limit-ms':1}  | {'limit-ms':1,'retry-timeout-ms':9223372036854775807,'controller':'starting','nodes':[{'node':3,'state':'starting'}],'partitions':[]}
-            kill     | {'id':1,'phase':'begin','targets':'n2','error':' '} | {'id':'1','targets':['n2'],'phase':'begin','effects':{'crash':[2]}}
+            node     | {'node':2,'state':'exited','other':'new'}          | {'node':2,'incarnation':-1,'state':'exited','role':'node'}
+            kill     | {'id':1,'phase':'begin','targets':['n2'],'error':' '} | {'id':'1','targets':['n2'],'phase':'begin','effects':{'crash':[2]}}
             cut      | {'id':'f','phase':'witness','bytes':5}             | {'id':'f','targets':[],'phase':'witness','witness':'bytes 5'}
             client   | {'id':'f','phase':'end'}                           | {'id':'f','targets':[],'phase':'end'}
-            progress | {'phase':'note','problems':[]}                    | {'id':'progress','phase':'note','targets':[],'pending':[]}
             harness  | {'from':1}                                         | {'id':'harness','phase':'note','targets':[],'from':1,'to':7,'by':'the harness was paused'}
             """)
     void otherFormsAreCompleted(String f, String value, String completed) {
         assertEquals(completed, text(read(f, value).orElseThrow()));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            cluster | {'a':{'leader':1,'isr':[1,'b2']}}         | a.isr[1] must be an integer, found 'b2'
+            cluster | {'a':{'leader':1,'isr':[1,-2]}}           | a.isr must be at least 0, found -2
+            cluster | {'a':{'leader':1,'isr':[1,null]}}         | a.isr[1] must not be null
+            cluster | {'a':{'leader':1,'isr':[],'elr':[null]}}  | a.elr[0] must not be null
+            cluster | {'a':{'leader':1,'isr':[],'as-of':''}}    | a.as-of must be an integer, found ''
+            cluster | {'a':{'leader':4294967297,'isr':[]}}      | a.leader is out of range: 4294967297
+            cluster | {'a':{'leader':1}}                        | a.isr is missing
+            replica | {'a':{'replica':1,'role':'0'}}            | a.role must be one of ['leader','follower'], found '0'
+            node    | {'node':-2,'state':'exited'}              | value.node must be at least 0, found -2
+            node    | {'node':2,'state':'gone'}                 | value.state must be a name that the format defines, found 'gone'
+            kill    | {'id':'f','phase':'begin','effects':{'crash':['b2']}} | value.effects: crash must be a list of node ids, found 'b2'
+            """)
+    void aWrongValueIsAnError(String f, String value, String message) {
+        Exception error = assertThrows(MalformedEventException.class, () -> read(f, value));
+        assertEquals(message, error.getMessage().replace('"', '\''));
+    }
+
     @Test
-    void anUnknownKindIsNoEventAndAnUnknownPhaseNoFault() {
-        assertEquals(Optional.empty(), read("quorum", "{'kind':'new'}"));
-        assertEquals(Optional.empty(), read("application", "{'kind':'instance','state':'new'}"));
+    void anUnknownNoteIsNoEventAndAnUnknownPhaseNoFault() {
         assertEquals(Optional.empty(), read("new", "{'id':'new','phase':'note'}"));
         assertEquals(Optional.of(new NemesisEvent.Unpaired("kill")), read("kill", "{'id':'f','phase':'start'}"));
         assertEquals(Optional.of(new NemesisEvent.Unpaired("kill")), read("kill", "{'phase':'begin'}"));
@@ -107,7 +128,7 @@ class EventJsonTest {
         JsonNode json = JsonMapper.shared().readTree(value.replace('\'', '"'));
         return json.has("phase") || json.has("from")
                 ? EventJson.nemesis(f, json, TIME)
-                : EventJson.observer(f, json, TIME);
+                : Optional.of(EventJson.observer(f, json, TIME));
     }
 
     private static String text(RunEvent event) {

@@ -187,11 +187,6 @@ final class AppendedEvents implements AutoCloseable {
                     sends.equals(invokedSends) || (event.type() != EventType.OK && sends.isEmpty()),
                     "a completion must list the values that were sent, an ok as [offset, value]");
         }
-        require(
-                event.kind() != OperationKind.END_OFFSETS
-                        || event.type() != EventType.OK
-                        || IntStream.range(0, event.partitionCount()).allMatch(i -> event.endOffset(i) >= 0),
-                "expected a map from partition to end offset");
     }
 
     private void remember(String name, JsonNode value) {

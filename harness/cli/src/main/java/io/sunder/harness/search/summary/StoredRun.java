@@ -4,6 +4,7 @@ import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.ProvenanceJson;
 import java.io.IOException;
@@ -73,7 +74,7 @@ record StoredRun(
         JsonNode json = json(files, run.verdict());
         String verdict = json.path("verdict").asString(running ? "running" : "no verdict");
         Map<String, String> settings = settings(files, run);
-        Optional<Provenance> tested = ProvenanceJson.read(json);
+        Optional<Provenance> tested = provenance(json);
         String version = tested.map(Provenance::broker)
                 .flatMap(broker -> broker.version().map(number -> broker.name() + " " + number))
                 .orElse(settings.getOrDefault("target", "").replaceFirst("^kafka:", "kafka "));
@@ -114,6 +115,15 @@ record StoredRun(
             return "";
         }
         return (seconds < 60 ? "" : seconds / 60 + " min ") + seconds % 60 + " s";
+    }
+
+    /** A damaged verdict must not prevent the listing of the other runs. */
+    private static Optional<Provenance> provenance(JsonNode verdict) {
+        try {
+            return ProvenanceJson.read(verdict);
+        } catch (MalformedEventException e) {
+            return Optional.empty();
+        }
     }
 
     private static JsonNode json(PublicFiles files, Path file) {

@@ -6,6 +6,7 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.search.trial.TrialResult.Liveness;
 import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.ProvenanceJson;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +148,7 @@ public final class ResultFile {
             throw corrupt(number, "not JSON", e);
         } catch (JacksonException e) {
             throw corrupt(number, e.getOriginalMessage(), e);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | MalformedEventException e) {
             throw corrupt(number, String.valueOf(e.getMessage()), e);
         }
     }

@@ -26,7 +26,7 @@ class ShrunkSegmentsTest {
             1: send a-0 10 @ 0
             nemesis: config f begin a effects segment-resize=a
             nemesis: config f end a
-            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","partitions":[\
+            recovery: {"limit-ms":60000,"retry-timeout-ms":30000,"controller":"serving","nodes":[],"partitions":[\
             {"partition":"a-0","recovered":false,"leader":1,"idle-ms":60000,"replicas":[\
             {"node":1,"in-sync":true,"leo":9,"idle-ms":60000},{"node":2,"in-sync":true,"leo":9,"idle-ms":60000},\
             {"node":3,"in-sync":false,"leo":4,"idle-ms":60000}]}]}
