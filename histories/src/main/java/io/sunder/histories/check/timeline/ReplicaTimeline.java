@@ -2,6 +2,7 @@ package io.sunder.histories.check.timeline;
 
 import static io.sunder.histories.verdict.Extent.seconds;
 
+import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.PartitionReport;
@@ -83,6 +84,13 @@ public final class ReplicaTimeline {
     private final Map<String, List<Logged<?>>> otherChanges = new TreeMap<>();
 
     void add(String partition, PartitionReport report, Event event, Precision precision) {
+        if (precision == Precision.LAGGING
+                && report instanceof PartitionReport.Polled polled
+                && polled.logEnd().isPresent()
+                && polled.asOf().isEmpty()) {
+            // An offset of any age could not refute the excuse for a loss.
+            throw new MalformedEventException(partition + ".as-of is missing; it is required if the header has started");
+        }
         add(
                 partition,
                 report,

@@ -83,6 +83,16 @@ class WrongTypesTest {
     }
 
     @Test
+    void aRecordedLogEndOffsetNeedsItsAge() throws IOException {
+        JsonNode row = json("{'index':0,'process':'observer','type':'info','f':'replica','value':{'a':{'replica':1,'leo':5}}}");
+        HistoryCheck.check(file(row.toString()));
+
+        Path recorded = file(json(HEADER) + "\n" + row);
+        HistoryException error = assertThrows(HistoryException.class, () -> HistoryCheck.check(recorded));
+        assertTrue(error.getMessage().contains("line 2: a.as-of is missing"), error.getMessage());
+    }
+
+    @Test
     void inATrace() throws Throwable {
         assertStrict(
                 "{'type':'gap','sequence':1,'time-nanos':2,'events-before':3,'kind':'frame','from':'1','to':'2','detail':''}",
