@@ -10,8 +10,6 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
-import io.sunder.histories.history.HistoryHeader.HeaderTopic;
-import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
 import io.sunder.histories.check.anomaly.EpochOrder;
@@ -53,6 +51,8 @@ import io.sunder.histories.check.transaction.DirtyReads;
 import io.sunder.histories.check.transaction.TornTransactions;
 import io.sunder.histories.check.transaction.TransactionCycles;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
@@ -207,7 +207,8 @@ final class Checkers {
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
         reports.add(report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
-        boolean application = history.header().flatMap(HistoryHeader::application).isPresent();
+        boolean application =
+                history.header().flatMap(HistoryHeader::application).isPresent();
         if (!application) {
             requireClaimsInAllTopics(partitions, report);
         }
@@ -228,7 +229,9 @@ final class Checkers {
             // A group need not consume every topic.
             if (claimed != PROCESSING && compared.containsValue(true)) {
                 compared.values().removeIf(any -> any);
-                compared.keySet().forEach(topic -> report.untested(claimed, "the topic " + topic, "no operation on it could have failed"));
+                compared.keySet()
+                        .forEach(topic ->
+                                report.untested(claimed, "the topic " + topic, "no operation on it could have failed"));
             }
         }
     }

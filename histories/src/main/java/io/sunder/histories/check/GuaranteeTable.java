@@ -1,18 +1,12 @@
 package io.sunder.histories.check;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Verdict.Availability;
-import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult;
+import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Role;
 import io.sunder.histories.verdict.GuaranteeResult;
@@ -22,13 +16,18 @@ import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
+import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is invalid
@@ -133,7 +132,8 @@ final class GuaranteeTable {
                 result.records(),
                 breaches,
                 result.application(),
-                Stream.concat(verifiedUntil().stream(), new TestedDumps(result).headline().stream()).toList());
+                Stream.concat(verifiedUntil().stream(), new TestedDumps(result).headline().stream())
+                        .toList());
     }
 
     /** Returns the clause for the first line if records may have been lost after their last read. */
@@ -186,7 +186,8 @@ final class GuaranteeTable {
                 .forEach(made -> counts.merge(made.unit(), made.count(), Long::sum));
         if (counts.isEmpty()) {
             List<Gap> reasons = gaps.isEmpty() ? List.of(lackOfEvidence(guarantee)) : gaps;
-            return new GuaranteeResult(guarantee, Status.NOT_CHECKED, reasons.get(0).why(), reasons);
+            return new GuaranteeResult(
+                    guarantee, Status.NOT_CHECKED, reasons.get(0).why(), reasons);
         }
         List<String> clauses = new ArrayList<>();
         counts.forEach((unit, count) -> clauses.add(unit.describe(count)));

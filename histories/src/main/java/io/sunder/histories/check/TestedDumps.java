@@ -32,9 +32,13 @@ final class TestedDumps {
         if (tested.isEmpty()) {
             return;
         }
-        long compared = tested.dumps.stream().map(DumpCoverage::compared).mapToLong(DumpCoverage::size).sum();
+        long compared = tested.dumps.stream()
+                .map(DumpCoverage::compared)
+                .mapToLong(DumpCoverage::size)
+                .sum();
         tested.offsets(DumpCoverage::compared, MAX_PARTITIONS_IN_TABLE)
-                .ifPresent(offsets -> report.compared(Guarantee.REPLICATION, compared, "offset", "the replicas agree on " + offsets));
+                .ifPresent(offsets ->
+                        report.compared(Guarantee.REPLICATION, compared, "offset", "the replicas agree on " + offsets));
         tested.offsets(DumpCoverage::alone, MAX_PARTITIONS_IN_TABLE)
                 .ifPresent(offsets ->
                         report.untested(Guarantee.REPLICATION, "other replicas", "only one dump has " + offsets));

@@ -146,7 +146,9 @@ final class VerifiableClient extends ClientLog {
         }
 
         private static List<JsonLine> partitions(JsonLine event) {
-            return StrictJson.list(event.node(), "partitions", ObjectNode.class).stream().map(JsonLine::new).toList();
+            return StrictJson.list(event.node(), "partitions", ObjectNode.class).stream()
+                    .map(JsonLine::new)
+                    .toList();
         }
 
         private static List<String> topicPartitions(JsonLine event) {
@@ -168,7 +170,8 @@ final class VerifiableClient extends ClientLog {
                 JsonLine offset = new JsonLine(node);
                 offsets.put(offset.topicPartition(), offset.number("offset"));
             });
-            boolean success = StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
+            boolean success =
+                    StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
             String error = success ? "" : event.node().path("error").asString("failed");
             return sink -> sink.committed(CLIENT, offsets, error);
         }
@@ -177,7 +180,8 @@ final class VerifiableClient extends ClientLog {
         private static Consumer<ImportListener> acknowledgedByShare(JsonLine event) {
             Map<String, List<Long>> offsets = new TreeMap<>();
             partitions(event).forEach(partition -> offsets.put(partition.topicPartition(), offsetList(partition)));
-            boolean success = StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
+            boolean success =
+                    StrictJson.field(event.node(), "success", Boolean.class).orElse(false);
             return sink -> {
                 sink.contractField("assignment", "share");
                 sink.offsetOperation(CLIENT, success ? "acknowledge" : "acknowledge-failed", offsets);

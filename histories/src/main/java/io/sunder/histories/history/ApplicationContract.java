@@ -98,11 +98,13 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
             return new Output(
                     StrictJson.field(node, "name", String.class).orElse(defaultName(writes)),
                     writes,
-                    StrictJson.field(node, "guarantee", ProcessingGuarantee.class).orElse(ProcessingGuarantee.EXACTLY_ONCE),
+                    StrictJson.field(node, "guarantee", ProcessingGuarantee.class)
+                            .orElse(ProcessingGuarantee.EXACTLY_ONCE),
                     StrictJson.field(node, "order", Order.class).orElse(Order.NONE),
                     StrictJson.field(node, "compare", Compare.class).orElse(Compare.ALL),
                     StrictJson.field(node, "expected", Expected.class).orElse(Expected.ONE_PER_INPUT),
-                    StrictJson.field(node, "identical-duplicates", Boolean.class).orElse(false));
+                    StrictJson.field(node, "identical-duplicates", Boolean.class)
+                            .orElse(false));
         }
     }
 
@@ -148,8 +150,10 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
         if (!node.path("reads").isArray()) {
             throw new IllegalArgumentException("the header's application.reads must be a list of topics");
         }
-        Stream<ObjectNode> outputs = node.has("outputs") ? StrictJson.list(node, "outputs", ObjectNode.class).stream() : Stream.of(node);
+        Stream<ObjectNode> outputs =
+                node.has("outputs") ? StrictJson.list(node, "outputs", ObjectNode.class).stream() : Stream.of(node);
         return new ApplicationContract(
-                StrictJson.list(node, "reads", String.class), outputs.map(Output::ofJson).toList());
+                StrictJson.list(node, "reads", String.class),
+                outputs.map(Output::ofJson).toList());
     }
 }

@@ -193,7 +193,9 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Claim claim = StrictJson.field(node, "claim", ObjectNode.class).map(Claim::ofJson).orElse(Claim.NONE);
+        Claim claim = StrictJson.field(node, "claim", ObjectNode.class)
+                .map(Claim::ofJson)
+                .orElse(Claim.NONE);
         return new HistoryHeader(
                 StrictJson.field(node, "run", String.class).orElse(""),
                 StrictJson.field(node, "seed", Long.class).orElse(0L),
@@ -247,7 +249,8 @@ public record HistoryHeader(
     }
 
     private static OptionalLong limit(JsonNode expect, String name) {
-        OptionalLong limit = StrictJson.field(expect, name, Long.class).map(OptionalLong::of).orElse(OptionalLong.empty());
+        OptionalLong limit =
+                StrictJson.field(expect, name, Long.class).map(OptionalLong::of).orElse(OptionalLong.empty());
         if (limit.orElse(0) < 0) {
             throw StrictJson.invalid(name, "at least 0", expect.path(name));
         }

@@ -90,7 +90,8 @@ public final class ProvenanceJson {
         for (String scope : node.propertyNames()) {
             for (String name : StrictJson.object(node, scope).propertyNames()) {
                 JsonNode entry = StrictJson.object(node.get(scope), name);
-                boolean inScenario = StrictJson.field(entry, "in-scenario", Boolean.class).orElse(false);
+                boolean inScenario =
+                        StrictJson.field(entry, "in-scenario", Boolean.class).orElse(false);
                 settings.add(new ChangedSetting(
                         scope, name, text(entry, "value").orElse(""), text(entry, "default"), inScenario));
             }

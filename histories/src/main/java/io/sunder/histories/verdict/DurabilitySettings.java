@@ -45,12 +45,14 @@ public record DurabilitySettings(
         if (equals(NONE)) {
             return List.of();
         }
-        List<String> unclean =
-                uncleanLeaderElection.stream().map(enabled -> enabled ? "on" : "off").toList();
+        List<String> unclean = uncleanLeaderElection.stream()
+                .map(enabled -> enabled ? "on" : "off")
+                .toList();
         return List.of(
                 "replication factor " + listed(replicationFactor) + ", minimum ISR " + listed(minInsyncReplicas)
                         + ", acks=" + listed(acks) + ", unclean elections " + listed(unclean),
-                "smallest ISR at an acknowledgement: " + smallestIsr.map(String::valueOf).orElse("not observed"));
+                "smallest ISR at an acknowledgement: "
+                        + smallestIsr.map(String::valueOf).orElse("not observed"));
     }
 
     private static String listed(List<?> values) {

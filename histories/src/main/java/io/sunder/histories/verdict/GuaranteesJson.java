@@ -32,7 +32,7 @@ public final class GuaranteesJson {
             if (result.guarantee() == Guarantee.DURABILITY) {
                 node.put("acknowledged", records.acknowledged())
                         .put("lost", records.lost())
-.put("forbidden", records.forbidden())
+                        .put("forbidden", records.forbidden())
                         .put("lost-after-read", records.lostAfterRead())
                         .put("undecided", records.undecided());
             }
@@ -54,10 +54,19 @@ public final class GuaranteesJson {
 
     private static DurabilitySettings settings(JsonNode node) {
         return new DurabilitySettings(
-                node.path("replication-factor").valueStream().map(JsonNode::asInt).toList(),
-                node.path("min-insync-replicas").valueStream().map(JsonNode::asInt).toList(),
+                node.path("replication-factor")
+                        .valueStream()
+                        .map(JsonNode::asInt)
+                        .toList(),
+                node.path("min-insync-replicas")
+                        .valueStream()
+                        .map(JsonNode::asInt)
+                        .toList(),
                 node.path("acks").valueStream().map(JsonNode::asString).toList(),
-                node.path("unclean-leader-election").valueStream().map(JsonNode::asBoolean).toList(),
+                node.path("unclean-leader-election")
+                        .valueStream()
+                        .map(JsonNode::asBoolean)
+                        .toList(),
                 node.optional("smallest-isr").map(JsonNode::asInt));
     }
 
@@ -79,7 +88,7 @@ public final class GuaranteesJson {
                 new RecordCounts(
                         counts.path("acknowledged").asLong(0),
                         counts.path("lost").asLong(0),
-counts.path("forbidden").asLong(0),
+                        counts.path("forbidden").asLong(0),
                         counts.path("lost-after-read").asLong(0),
                         counts.path("undecided").asLong(0)),
                 results,

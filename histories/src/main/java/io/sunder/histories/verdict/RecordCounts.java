@@ -23,7 +23,7 @@ public record RecordCounts(long acknowledged, long lost, long forbidden, long lo
         return new RecordCounts(
                 acknowledged + other.acknowledged,
                 lost + other.lost,
- forbidden + other.forbidden,
+                forbidden + other.forbidden,
                 lostAfterRead + other.lostAfterRead,
                 undecided + other.undecided);
     }

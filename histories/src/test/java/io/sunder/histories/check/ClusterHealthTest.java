@@ -110,7 +110,8 @@ class ClusterHealthTest {
         assertEquals(
                 "no-progress violation",
                 judge(leaderless.replace(
-                        "\"partitions\":[", "\"partitions\":[{\"partition\":\"b\",\"recovered\":true,\"idle-ms\":0,\"replicas\":[]},")));
+                        "\"partitions\":[",
+                        "\"partitions\":[{\"partition\":\"b\",\"recovered\":true,\"idle-ms\":0,\"replicas\":[]},")));
     }
 
     @Test

@@ -83,13 +83,17 @@ class GuaranteesTest {
 
     @Test
     void aViolatedRowCountsOnlyTheForbiddenLosses() {
-        String history = "header acks=1\n" + TRUNCATION.replace("5: end a=3\n", "").replace("isr=1", "isr=1,2");
+        String history =
+                "header acks=1\n" + TRUNCATION.replace("5: end a=3\n", "").replace("isr=1", "isr=1,2");
         Verdict verdict = check(history);
 
         assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary())
                 .isEqualTo("1 record lost: a, offset 1; the loss of 1 other is allowed or undecided");
         assertThat(verdict.guarantees().headline()).startsWith("2 of 4 acknowledged records were lost (1 in violation");
-        assertThat(check(history, "durability").guarantees().of(Guarantee.DURABILITY).summary())
+        assertThat(check(history, "durability")
+                        .guarantees()
+                        .of(Guarantee.DURABILITY)
+                        .summary())
                 .isEqualTo("2 records lost: a, offsets 1-2");
     }
 
@@ -99,7 +103,8 @@ class GuaranteesTest {
 
         assertThat(status(check(history), Guarantee.MONOTONIC_READS)).isEqualTo(Status.NOT_CHECKED);
         assertThat(check(history, "monotonic-reads").outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(check(history.replace("0=10 1=11", "0=10\n2: read a 1=11"), "monotonic-reads").outcome())
+        assertThat(check(history.replace("0=10 1=11", "0=10\n2: read a 1=11"), "monotonic-reads")
+                        .outcome())
                 .isEqualTo(Outcome.VALID);
     }
 
@@ -108,10 +113,14 @@ class GuaranteesTest {
         String before = "1: send a 10 @ 0\n2: read a 0=10\n1: send a 11 @ 1\n2: read a 1=11\n";
         String fault = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
 
-        assertThat(check(before + "1: send b 12 @ 0\n2: read b 0=12", "monotonic-reads").unknownMessages())
-                .singleElement().asString().contains("the topic b");
+        assertThat(check(before + "1: send b 12 @ 0\n2: read b 0=12", "monotonic-reads")
+                        .unknownMessages())
+                .singleElement()
+                .asString()
+                .contains("the topic b");
         assertThat(check(before + fault, "monotonic-reads").outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(check(before + fault + "1: send a 12 @ 2\n2: read a 2=12", "monotonic-reads").outcome())
+        assertThat(check(before + fault + "1: send a 12 @ 2\n2: read a 2=12", "monotonic-reads")
+                        .outcome())
                 .isEqualTo(Outcome.VALID);
     }
 
@@ -122,13 +131,15 @@ class GuaranteesTest {
         assertThat(check(history).guarantees().headline()).contains("verified only until its last read");
         assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);
         assertThat(check(history, "durability").outcome()).isEqualTo(Outcome.UNKNOWN);
-        assertThat(check(history + "3: assign-beginning a\n3: read a 0=10", "durability").outcome())
+        assertThat(check(history + "3: assign-beginning a\n3: read a 0=10", "durability")
+                        .outcome())
                 .isEqualTo(Outcome.VALID);
     }
 
     @Test
     void aClaimWithoutAComparisonNamesWhatIsMissing() {
-        String history = "header\n1: send a 9\n1: fail\n1: send a 10 @ 0\n3: end a=1\n3: assign-beginning a\n3: read a 0=10";
+        String history =
+                "header\n1: send a 9\n1: fail\n1: send a 10 @ 0\n3: end a=1\n3: assign-beginning a\n3: read a 0=10";
 
         assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);
         assertThat(check(history, "order", "atomicity", "availability").unknownMessages())

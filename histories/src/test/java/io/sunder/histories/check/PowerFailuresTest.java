@@ -1,9 +1,9 @@
 package io.sunder.histories.check;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.sunder.histories.check.HistoryFragments.fault;
 import static io.sunder.histories.check.HistoryFragments.finalRead;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.stream.Collectors;

@@ -391,7 +391,8 @@ class ProgressTest {
         return check(
                 START + FAULT,
                 IntStream.rangeClosed(1, 20)
-                        .mapToObj(i -> round.formatted(request, i < 20 ? usual : last).replace("#", "" + i))
+                        .mapToObj(i ->
+                                round.formatted(request, i < 20 ? usual : last).replace("#", "" + i))
                         .flatMap(String::lines)
                         .toArray(String[]::new));
     }

@@ -50,6 +50,8 @@ class UsedSettingsTest extends HistoryCases {
 
     @Test
     void anAssumedContractIsNotShownAsEffective() {
-        assertEquals(DurabilitySettings.NONE, verdict(HISTORY.formatted("fail")).guarantees().settings());
+        assertEquals(
+                DurabilitySettings.NONE,
+                verdict(HISTORY.formatted("fail")).guarantees().settings());
     }
 }

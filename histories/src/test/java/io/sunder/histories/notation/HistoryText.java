@@ -168,7 +168,12 @@ public final class HistoryText {
             String[] parts = rest.split(" ", -1);
             String logDir = parts[0].equals("log-dir-offline") ? ",\"log-dir\":\"disk-a\"" : "";
             String cause = parts.length > 1 ? ",\"cause\":\"" + parts[1] + "\"" : "";
-            row("\"observer\"", "info", who, "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause + logDir), "");
+            row(
+                    "\"observer\"",
+                    "info",
+                    who,
+                    "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause + logDir),
+                    "");
         } else if (who.equals("recovery") || who.equals("quorum") || who.equals("application")) {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("contract")) {

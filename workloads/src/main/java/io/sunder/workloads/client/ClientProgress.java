@@ -1,8 +1,6 @@
 package io.sunder.workloads.client;
 
 import io.sunder.histories.history.OperationKind;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentSkipListSet;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * Tracks which clients of a workload have advanced since the cluster recovered, so that the run can end as soon as all
@@ -135,7 +135,8 @@ public final class ClientProgress {
                         client.reads,
                         client.steps.stream().filter(client::isPending).toList()))
                 .filter(client -> !client.steps().isEmpty());
-        Stream<PendingClient> requests = failing.stream().map(kind -> new PendingClient("a group's " + kind.json() + " request", true, List.of()));
+        Stream<PendingClient> requests = failing.stream()
+                .map(kind -> new PendingClient("a group's " + kind.json() + " request", true, List.of()));
         return Stream.concat(behind, requests).toList();
     }
 }

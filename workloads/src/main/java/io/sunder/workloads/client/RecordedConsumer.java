@@ -1,7 +1,7 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.write.HistoryRecorder;
 import java.time.Duration;
 import java.util.Collections;
@@ -109,11 +109,11 @@ public final class RecordedConsumer extends RecordedReader {
                             committed == null ? HistoryRecorder.UNKNOWN_OFFSET : committed.offset()));
         } catch (RuntimeException e) {
             history.committedOffsets(EventType.FAIL, process, membership.group(), offsets, ClientErrors.text(e));
-recording.progress().requestCompleted(OperationKind.COMMITTED_OFFSETS, false);
+            recording.progress().requestCompleted(OperationKind.COMMITTED_OFFSETS, false);
             throw fatal("the committed offsets could not be fetched", e);
         }
         history.committedOffsets(EventType.OK, process, membership.group(), offsets, null);
-recording.progress().requestCompleted(OperationKind.COMMITTED_OFFSETS, true);
+        recording.progress().requestCompleted(OperationKind.COMMITTED_OFFSETS, true);
     }
 
     /**
@@ -140,16 +140,16 @@ recording.progress().requestCompleted(OperationKind.COMMITTED_OFFSETS, true);
             consumer.commitSync(request, COMMIT_TIMEOUT);
         } catch (CommitFailedException | RebalanceInProgressException | ProgramException.Refused e) {
             history.commit(EventType.FAIL, process, group, offsets, ClientErrors.text(e));
-recording.progress().requestCompleted(OperationKind.COMMIT, false);
+            recording.progress().requestCompleted(OperationKind.COMMIT, false);
             return;
         } catch (RuntimeException e) {
             history.commit(EventType.INFO, process, group, offsets, ClientErrors.text(e));
-recording.progress().requestCompleted(OperationKind.COMMIT, false);
+            recording.progress().requestCompleted(OperationKind.COMMIT, false);
             end();
             throw fatal("the outcome of a commit is unknown", e);
         }
         history.commit(EventType.OK, process, group, offsets, null);
-recording.progress().requestCompleted(OperationKind.COMMIT, true);
+        recording.progress().requestCompleted(OperationKind.COMMIT, true);
         membership.committed();
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.OperationKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,12 +94,12 @@ public final class RecordedShareConsumer extends RecordedReader {
         }
         history.acknowledge(
                 EventType.OK, process, confirmed, error.map(ClientErrors::text).orElse(null));
-recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, error.isEmpty());
+        recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, error.isEmpty());
     }
 
     private void unknown(Map<String, List<Long>> accepted, Exception error) {
         history.acknowledge(EventType.INFO, process, accepted, ClientErrors.text(error));
-recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, false);
+        recording.progress().requestCompleted(OperationKind.ACKNOWLEDGE, false);
         end();
     }
 

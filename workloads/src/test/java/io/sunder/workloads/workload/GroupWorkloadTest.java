@@ -231,7 +231,9 @@ class GroupWorkloadTest {
         Member rejected = new Member();
         rejected.refusals.add(new CommitFailedException("rebalanced"));
         reads(rejected, Duration.ZERO, 3);
-        assertEquals("a group's commit request", recording.progress().pending().get(0).describe());
+        assertEquals(
+                "a group's commit request",
+                recording.progress().pending().get(0).describe());
 
         reads(new Member(), Duration.ZERO, 3);
         assertEquals(List.of(), recording.progress().pending());

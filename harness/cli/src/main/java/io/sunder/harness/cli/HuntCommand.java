@@ -180,7 +180,8 @@ final class HuntCommand implements Callable<Integer> {
             trust.policy().require(Path.of(source), text, Privileges.of(read));
         }
         // The properties of the command line are defaults of the topics too.
-        Scenario overridden = ScenarioFile.parse(source, text, cluster -> cluster.overriding(NameValue.map(properties)));
+        Scenario overridden =
+                ScenarioFile.parse(source, text, cluster -> cluster.overriding(NameValue.map(properties)));
         ScenarioOverrides.printWarnings(overridden);
         return read.withTopics(overridden.topics());
     }

@@ -1,7 +1,5 @@
 package io.sunder.harness.run;
 
-import java.util.Set;
-import io.sunder.histories.history.Guarantee;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Security;
@@ -22,11 +20,13 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -34,7 +34,8 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 /** Refuses a scenario that cannot run, before anything is started. */
 public final class Validation {
     private static final String USE_KAFKA = "use --target kafka";
-    private static final Set<Guarantee> NEED_RECORDED_CLIENTS = Set.of(Guarantee.MONOTONIC_READS, Guarantee.CONSISTENT_READS, Guarantee.ATOMICITY, Guarantee.AVAILABILITY);
+    private static final Set<Guarantee> NEED_RECORDED_CLIENTS =
+            Set.of(Guarantee.MONOTONIC_READS, Guarantee.CONSISTENT_READS, Guarantee.ATOMICITY, Guarantee.AVAILABILITY);
 
     private Validation() {}
 
@@ -73,7 +74,8 @@ public final class Validation {
                                 + " not recorded; claim processing, no-duplicates or order, which its results show");
             }
         }
-        if (scenario.claim().has(Guarantee.AVAILABILITY) && scenario.limits().maxUnavailable().isEmpty()) {
+        if (scenario.claim().has(Guarantee.AVAILABILITY)
+                && scenario.limits().maxUnavailable().isEmpty()) {
             throw new ScenarioException(
                     scenario.name(),
                     "availability is claimed, but outages have no limit; add one, such as 'max-unavailable: 15s'");

@@ -143,7 +143,9 @@ public record Scenario(
         /** Returns a copy with additional node properties, which override those of the same name or meaning. */
         public ClusterSettings overriding(Map<String, String> overrides) {
             Map<String, String> all = new HashMap<>(properties);
-            overrides.keySet().forEach(name -> InheritedSetting.preferredTo(name).forEach(all::remove));
+            overrides
+                    .keySet()
+                    .forEach(name -> InheritedSetting.preferredTo(name).forEach(all::remove));
             all.putAll(withNodeIds(overrides));
             return withProperties(all);
         }
@@ -176,12 +178,27 @@ public record Scenario(
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
             return new Limits(
-                    time, Optional.of(delay), recovery, minAcknowledged, unavailable, maxUnavailable, traceMb, allowLostEvidence);
+                    time,
+                    Optional.of(delay),
+                    recovery,
+                    minAcknowledged,
+                    unavailable,
+                    maxUnavailable,
+                    traceMb,
+                    allowLostEvidence);
         }
 
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
-            return new Limits(newTime, afterLastHeal, recovery, minAcknowledged, unavailable, maxUnavailable, traceMb, allowLostEvidence);
+            return new Limits(
+                    newTime,
+                    afterLastHeal,
+                    recovery,
+                    minAcknowledged,
+                    unavailable,
+                    maxUnavailable,
+                    traceMb,
+                    allowLostEvidence);
         }
     }
 

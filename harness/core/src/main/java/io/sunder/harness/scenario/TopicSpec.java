@@ -48,7 +48,10 @@ public record TopicSpec(
             key("name", NAME, "The topic's name.").required(),
             key("partitions", ScalarSyntax.integer(1, 1_000), "The number of partitions; overrides num.partitions.")
                     .orElse(1),
-            key("replication-factor", ScalarSyntax.integer(1, 99), "The number of replicas of each partition; overrides default.replication.factor.")
+            key(
+                            "replication-factor",
+                            ScalarSyntax.integer(1, 99),
+                            "The number of replicas of each partition; overrides default.replication.factor.")
                     .orElse(3)
                     .withSynonyms("replication", "rf"),
             key(
@@ -180,7 +183,8 @@ public record TopicSpec(
     /** Returns a property of the first controller, which applies the defaults of topics, if it is from 1 to 1,000. */
     private static Optional<Integer> count(ClusterSettings cluster, String property) {
         Map<String, String> all = cluster.properties();
-        String value = all.getOrDefault(property + "@101", all.getOrDefault(property, "")).strip();
+        String value = all.getOrDefault(property + "@101", all.getOrDefault(property, ""))
+                .strip();
         return value.matches("[1-9]\\d{0,2}|1000") ? Optional.of(Integer.valueOf(value)) : Optional.empty();
     }
 

@@ -23,7 +23,8 @@ class TopicDefaultsTest {
             properties: {min.insync.replicas@2: 1}                                         | 2 | 3 |
             """)
     void propertiesPrecedeSundersDefaults(String yaml, int partitions, int replicas, String minIsr) {
-        TopicSpec topic = ScenarioFile.parse("s", "{name: s, " + yaml + "}").topics().get(0);
+        TopicSpec topic =
+                ScenarioFile.parse("s", "{name: s, " + yaml + "}").topics().get(0);
 
         assertThat(topic.partitions()).isEqualTo(partitions);
         assertThat(topic.replicationFactor()).isEqualTo(replicas);

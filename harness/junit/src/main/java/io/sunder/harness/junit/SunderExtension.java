@@ -271,7 +271,9 @@ final class SunderExtension
         boolean clientsUntested = verdict.clients().stream()
                 .anyMatch(own ->
                         own.missedFaults() || (expectsClients && own.checked().isEmpty()));
-        if (verdict.guarantees().hasAllowedDamage() || clientsUntested || !verdict.warnings().isEmpty()) {
+        if (verdict.guarantees().hasAllowedDamage()
+                || clientsUntested
+                || !verdict.warnings().isEmpty()) {
             System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }

@@ -57,8 +57,8 @@ class ManyEpisodesIT {
     /** No rule was corrected with the help of these seeds, so a few other disagreements are expected. */
     @Test
     void theSeedsOfTheDateShowNoFalsePass() throws Exception {
-        LocalDate date = LocalDate.parse(
-                System.getProperty("sunder.oracle.date", LocalDate.now(ZoneOffset.UTC).toString()));
+        LocalDate date = LocalDate.parse(System.getProperty(
+                "sunder.oracle.date", LocalDate.now(ZoneOffset.UTC).toString()));
         compare(date.toString(), date.toEpochDay() * SEEDS_PER_DATE, NEW_EPISODES);
         assertThat(table.falsePasses()).isEmpty();
     }
@@ -74,8 +74,9 @@ class ManyEpisodesIT {
         ExecutorService workers = Executors.newFixedThreadPool(WORKERS);
         List<Future<Void>> results;
         try {
-            results =
-                    workers.invokeAll(scenarios(firstSeed, count).stream().map(scenario -> comparison(episodes, scenario)).toList());
+            results = workers.invokeAll(scenarios(firstSeed, count).stream()
+                    .map(scenario -> comparison(episodes, scenario))
+                    .toList());
         } finally {
             workers.shutdownNow();
         }

@@ -2,10 +2,9 @@ package io.sunder.testkit.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import io.sunder.histories.history.Claim;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.GuaranteeResult;
@@ -24,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,7 +50,9 @@ class HeldGuaranteesTest {
     void aClaimOfOrderChecksTheResultsOfAnApplication() {
         HistorySource source = HistorySource.of(RUNS.resolve("application/history.jsonl.zst"));
 
-        assertThat(HistoryCheck.check(source.claiming(Claim.parse(List.of("order")))).guarantees().headline())
+        assertThat(HistoryCheck.check(source.claiming(Claim.parse(List.of("order"))))
+                        .guarantees()
+                        .headline())
                 .startsWith("45 results are out of order");
     }
 
@@ -83,14 +85,17 @@ class HeldGuaranteesTest {
             boolean changed = row.guarantee() == Guarantee.REPLICATION
                     ? detectsPrematureCommits(history, file.resolveSibling(TRACE))
                     : control.of(row.guarantee()).status() == Status.HELD && detectsAny(plants.of(row), history, row);
-            softly.assertThat(changed).withFailMessage("no plant changes '%s %s'", row.label(), row.summary()).isTrue();
+            softly.assertThat(changed)
+                    .withFailMessage("no plant changes '%s %s'", row.label(), row.summary())
+                    .isTrue();
         }
         softly.assertAll();
         return held;
     }
 
     /** A single plant can be legal, for example the removal of a record that compaction may have deleted. */
-    private boolean detectsAny(List<Consumer<JsonHistory>> plants, JsonHistory history, GuaranteeResult row) throws IOException {
+    private boolean detectsAny(List<Consumer<JsonHistory>> plants, JsonHistory history, GuaranteeResult row)
+            throws IOException {
         for (Consumer<JsonHistory> plant : plants) {
             JsonHistory copy = history.copy();
             plant.accept(copy);
@@ -119,6 +124,7 @@ class HeldGuaranteesTest {
     }
 
     private static Guarantees check(JsonHistory history, Path run) throws IOException {
-        return HistoryCheck.check(Files.write(run.resolve("history.jsonl"), history.bytes())).guarantees();
+        return HistoryCheck.check(Files.write(run.resolve("history.jsonl"), history.bytes()))
+                .guarantees();
     }
 }

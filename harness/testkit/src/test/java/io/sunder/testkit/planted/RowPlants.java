@@ -33,7 +33,11 @@ final class RowPlants {
     /** The records that an event has read from a partition, each as {@code [offset, value]}. */
     private record Read(long event, long process, String partition, ArrayNode records) {
         ArrayNode in(JsonHistory copy) {
-            return reads(copy.event(event)).filter(read -> read.partition.equals(partition)).findFirst().orElseThrow().records;
+            return reads(copy.event(event))
+                    .filter(read -> read.partition.equals(partition))
+                    .findFirst()
+                    .orElseThrow()
+                    .records;
         }
     }
 
@@ -68,16 +72,21 @@ final class RowPlants {
         return switch (row.guarantee()) {
             case DURABILITY -> at(reads.stream(), RowPlants::loseRecord);
             case NO_DUPLICATES -> at(reads.stream(), RowPlants::duplicateRecord);
-            case CONSISTENT_READS -> at(reads.stream(), (copy, read) -> ((ArrayNode) read.in(copy).get(0)).set(1, UNUSED));
+            case CONSISTENT_READS ->
+                at(reads.stream(), (copy, read) -> ((ArrayNode) read.in(copy).get(0)).set(1, UNUSED));
             case ORDER -> at(reads.stream().filter(read -> read.records.size() > 1), RowPlants::swapRecords);
-            case MONOTONIC_READS -> row.summary().matches("\\S+ end offsets?")
-                    ? at(succeeded("end-offsets"), (copy, event) -> setOffsets(copy.event(index(event)), 0))
-                    : at(steps(), (copy, step) -> step.next.in(copy).insert(0, step.previous.records.get(0)));
-            case ATOMICITY -> at(succeeded("txn"), (copy, event) -> copy.event(index(event)).put("type", "fail"));
+            case MONOTONIC_READS ->
+                row.summary().matches("\\S+ end offsets?")
+                        ? at(succeeded("end-offsets"), (copy, event) -> setOffsets(copy.event(index(event)), 0))
+                        : at(steps(), (copy, step) -> step.next.in(copy).insert(0, step.previous.records.get(0)));
+            case ATOMICITY ->
+                at(succeeded("txn"), (copy, event) -> copy.event(index(event)).put("type", "fail"));
             case PROCESSING -> skipsOfGroups();
-            case AVAILABILITY -> at(
-                    Stream.concat(succeeded("send"), succeeded("txn")).filter(event -> sends(event).findAny().isPresent()),
-                    onlyRecovery ? RowPlants::failForever : RowPlants::delay);
+            case AVAILABILITY ->
+                at(
+                        Stream.concat(succeeded("send"), succeeded("txn"))
+                                .filter(event -> sends(event).findAny().isPresent()),
+                        onlyRecovery ? RowPlants::failForever : RowPlants::delay);
             case REPLICATION -> List.of();
         };
     }
@@ -94,8 +103,10 @@ final class RowPlants {
 
     private List<Consumer<JsonHistory>> inLists(String field, Consumer<ArrayNode> plant) {
         return at(
-                history.events().stream().filter(event -> event.path("value").path(field).size() > 1),
-                (copy, event) -> plant.accept((ArrayNode) copy.event(index(event)).get("value").get(field)));
+                history.events().stream()
+                        .filter(event -> event.path("value").path(field).size() > 1),
+                (copy, event) -> plant.accept(
+                        (ArrayNode) copy.event(index(event)).get("value").get(field)));
     }
 
     private Stream<ObjectNode> succeeded(String f) {
@@ -103,7 +114,10 @@ final class RowPlants {
     }
 
     private static Stream<JsonNode> parts(JsonNode event, String kind) {
-        return event.path("value").valueStream().filter(part -> part.path(0).isString() && part.get(0).asString().equals(kind));
+        return event.path("value")
+                .valueStream()
+                .filter(part ->
+                        part.path(0).isString() && part.get(0).asString().equals(kind));
     }
 
     private static Stream<JsonNode> sends(JsonNode event) {
@@ -114,7 +128,8 @@ final class RowPlants {
         return parts(event, "poll")
                 .flatMap(poll -> poll.path(1).propertyStream())
                 .filter(polled -> !polled.getValue().isEmpty())
-                .map(polled -> new Read(index(event), event.get("process").asLong(), polled.getKey(), (ArrayNode) polled.getValue()));
+                .map(polled -> new Read(
+                        index(event), event.get("process").asLong(), polled.getKey(), (ArrayNode) polled.getValue()));
     }
 
     private static Stream<Read> reads(JsonHistory copy, String partition) {
@@ -193,7 +208,9 @@ final class RowPlants {
         copy.events().stream()
                 .map(event -> event.path("value"))
                 .filter(value -> has(value, "kind", "catch-up"))
-                .forEach(value -> ((ObjectNode) value).put("problem", "it does not advance").put("stall", "no-advance"));
+                .forEach(value -> ((ObjectNode) value)
+                        .put("problem", "it does not advance")
+                        .put("stall", "no-advance"));
     }
 
     private static void delay(JsonHistory copy, JsonNode acknowledgement) {
@@ -208,7 +225,9 @@ final class RowPlants {
         JsonNode last = List.copyOf(copy.events()).get(copy.events().size() - 1);
         int sends = 600;
         for (int i = 0; i < 2 * sends; i++) {
-            ObjectNode event = JsonHistory.object("{\"f\":\"send\"}").put("process", UNUSED).put("type", i % 2 == 0 ? "invoke" : "fail");
+            ObjectNode event = JsonHistory.object("{\"f\":\"send\"}")
+                    .put("process", UNUSED)
+                    .put("type", i % 2 == 0 ? "invoke" : "fail");
             event.putArray("value").addArray().add("send").add(partition).add(UNUSED + i / 2);
             copy.insertAfter(index(last) + i, event);
             event.put("time", last.get("time").asLong() + (i / 2) * (OUTAGE_NANOS / sends));

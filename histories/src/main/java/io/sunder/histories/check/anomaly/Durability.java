@@ -1,25 +1,25 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
-import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
-import io.sunder.histories.check.timeline.EventIndex;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
+import io.sunder.histories.check.index.PartitionIndex.ReaderSpan;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.RecordCounts;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +73,8 @@ public final class Durability {
      */
     public static Optional<Long> lastUnverifiedRead(PartitionCheck partition) {
         HistoryIndex history = partition.history();
-        boolean readAfterHeal = history.faults().lastEnd().isPresent() && partition.finalRead().isPresent();
+        boolean readAfterHeal =
+                history.faults().lastEnd().isPresent() && partition.finalRead().isPresent();
         if (history.requiresFinalRead() || readAfterHeal) {
             return Optional.empty();
         }
@@ -85,7 +86,9 @@ public final class Durability {
                 .orElse(EventIndex.NEVER);
         Records records = partition.records();
         return IntStream.range(0, records.size())
-                .filter(row -> records.acked(row) && records.wasRead(row) && !partition.reportedRecords().missing(row))
+                .filter(row -> records.acked(row)
+                        && records.wasRead(row)
+                        && !partition.reportedRecords().missing(row))
                 .mapToObj(records::lastRead)
                 .filter(event -> event < finalReadEvent)
                 .max(Comparator.naturalOrder());

@@ -2,7 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.EndOffsets;
@@ -10,6 +9,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.EndOffsetBounds;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.HashMap;
 import java.util.Map;

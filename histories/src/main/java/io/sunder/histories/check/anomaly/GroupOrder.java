@@ -2,7 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
@@ -14,6 +13,7 @@ import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
@@ -52,9 +52,9 @@ public final class GroupOrder {
             progress.commitsAhead().forEach(order::ahead);
             new CoordinatorState(found, progress).check();
             if (partition.overlapsChanges(progress.firstPositionEvent(), progress.lastPollEvent())) {
-report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
-}
-report.compared(Guarantee.PROCESSING, progress.deliveriesAfterAck(), "delivered record");
+                report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
+            }
+            report.compared(Guarantee.PROCESSING, progress.deliveriesAfterAck(), "delivered record");
             // Without sends, nothing shows that a skipped offset had a record.
             if (partition.history().recordsSends()) {
                 report.compared(Guarantee.PROCESSING, progress.continuedPolls(), "read");
@@ -274,7 +274,8 @@ report.compared(Guarantee.PROCESSING, progress.deliveriesAfterAck(), "delivered 
                     found.addAnomaly(
                             AnomalyKind.GROUP_SKIP,
                             skipped.ruling(),
-                            () -> found.evidence(records.offset(row), row, text, partition.existedEvent(row), move.event()));
+                            () -> found.evidence(
+                                    records.offset(row), row, text, partition.existedEvent(row), move.event()));
                 });
     }
 
@@ -321,7 +322,12 @@ report.compared(Guarantee.PROCESSING, progress.deliveriesAfterAck(), "delivered 
                 kind,
                 strictest.get().ruling(),
                 () -> found.evidence(
-                                records.offset(row), row, text, positionEvent, partition.existedEvent(row), move.event())
+                                records.offset(row),
+                                row,
+                                text,
+                                positionEvent,
+                                partition.existedEvent(row),
+                                move.event())
                         .withContext(positionEvent, move.event()));
     }
 

@@ -1,7 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
@@ -9,8 +7,10 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Verdict.Availability;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -55,7 +55,8 @@ public final class NoProgress {
         HistoryIndex history = partition.history();
         long acknowledgedEvent = partition.index().lastAcknowledgementEvent();
         OptionalLong healEvent = history.faults().lastEnd();
-        if (acknowledgedEvent <= healEvent.orElse(Records.NONE) || !history.times().advances()) {
+        if (acknowledgedEvent <= healEvent.orElse(Records.NONE)
+                || !history.times().advances()) {
             return;
         }
         if (limitMs.isPresent()) {

@@ -2,7 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -23,6 +22,7 @@ import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
@@ -136,7 +136,8 @@ public final class PartitionCheck {
                 .findFirst()
                 .orElse(Records.NONE);
         this.lastChangeEvent = Math.max(
-                evidence.index().lastAcknowledgementEvent(), scope.history().faults().lastEnd().orElse(Records.NONE));
+                evidence.index().lastAcknowledgementEvent(),
+                scope.history().faults().lastEnd().orElse(Records.NONE));
     }
 
     public HistoryIndex history() {

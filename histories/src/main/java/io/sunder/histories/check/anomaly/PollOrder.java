@@ -2,7 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.CONSUMER;
 
-import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
@@ -10,6 +9,7 @@ import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
@@ -51,7 +51,8 @@ public final class PollOrder {
         partition.index().truncatedReads().forEach(check::truncation);
         // A log that no longer changes cannot make its reader go back, so the final read does not count.
         long continued = partition.index().readerSpans().stream()
-                .filter(span -> partition.overlapsChanges(span.fetchedAfterEvent(), span.lastPollEvent().getAsLong()))
+                .filter(span -> partition.overlapsChanges(
+                        span.fetchedAfterEvent(), span.lastPollEvent().getAsLong()))
                 .mapToLong(span -> span.continuedPolls().getAsLong())
                 .sum();
         report.compared(Guarantee.MONOTONIC_READS, continued, "read");

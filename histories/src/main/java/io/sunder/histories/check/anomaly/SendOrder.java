@@ -2,8 +2,6 @@ package io.sunder.histories.check.anomaly;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
-import io.sunder.histories.history.Guarantee;
-import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
@@ -11,9 +9,11 @@ import io.sunder.histories.check.index.RisingOffsets;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;

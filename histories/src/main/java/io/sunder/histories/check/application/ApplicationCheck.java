@@ -1,6 +1,5 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.check.application.ResultFindings.Explanation;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -12,6 +11,7 @@ import io.sunder.histories.check.timeline.ClusterTimeline.Recovery;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.ApplicationContract;
+import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.ApplicationContract.Expected;
 import io.sunder.histories.history.ApplicationContract.Order;
 import io.sunder.histories.history.ApplicationContract.Output;
@@ -30,7 +30,6 @@ import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ApplicationSummary.OutputCounts;
-import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
@@ -165,7 +164,11 @@ public final class ApplicationCheck {
         }
         long results = actual.get().size();
         boolean plain = contract.outputs().size() == 1 && deadLetters.isEmpty();
-        report.compared(Guarantee.PROCESSING, results, "result", plain ? "%s" : counts(position).describe());
+        report.compared(
+                Guarantee.PROCESSING,
+                results,
+                "result",
+                plain ? "%s" : counts(position).describe());
         if (output.compare() == Compare.ALL) {
             report.compared(Guarantee.NO_DUPLICATES, results, "result");
         } else {
@@ -276,10 +279,16 @@ public final class ApplicationCheck {
 
     private void reportAvailability(Report report) {
         if (timeline.catchUp().filter(end -> end.value().problem().isEmpty()).isPresent()) {
-            report.compared(Guarantee.AVAILABILITY, inputs.committed().size(), "input", "only the recovery of the application was checked");
+            report.compared(
+                    Guarantee.AVAILABILITY,
+                    inputs.committed().size(),
+                    "input",
+                    "only the recovery of the application was checked");
         }
-        if (history.claim().has(Guarantee.AVAILABILITY) || history.expectations().progress().unavailableMs().isPresent()) {
-            report.untested(Guarantee.AVAILABILITY, "outages of the application", "max-unavailable applies only to its input");
+        if (history.claim().has(Guarantee.AVAILABILITY)
+                || history.expectations().progress().unavailableMs().isPresent()) {
+            report.untested(
+                    Guarantee.AVAILABILITY, "outages of the application", "max-unavailable applies only to its input");
         }
     }
 

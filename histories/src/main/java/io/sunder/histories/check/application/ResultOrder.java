@@ -62,7 +62,9 @@ final class ResultOrder {
 
     /** Returns the number of inputs whose result must follow that of another. */
     long comparisons() {
-        return sequences.values().stream().mapToLong(byOffset -> byOffset.size() - 1).sum();
+        return sequences.values().stream()
+                .mapToLong(byOffset -> byOffset.size() - 1)
+                .sum();
     }
 
     List<ResultAnomaly> anomalies() {

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.external;
 
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -18,12 +17,12 @@ import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientCoverage.Reason;
 import io.sunder.histories.verdict.ClientCoverage.Unchecked;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
@@ -46,7 +45,8 @@ import java.util.stream.Collectors;
  * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
  */
 public final class ExternalWrites {
-    private static final Set<Guarantee> TRACED = Set.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES, Guarantee.REPLICATION);
+    private static final Set<Guarantee> TRACED =
+            Set.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES, Guarantee.REPLICATION);
 
     private final HistoryIndex history;
     private final ExternalRead read;
@@ -135,7 +135,8 @@ public final class ExternalWrites {
     private void report(ClientCoverage coverage, long forbidden, Report report) {
         long undecided = sum(Reason.UNREAD) + sum(Reason.NO_MARKER);
         long compared = checked.values().stream().mapToLong(Long::longValue).sum();
-        report.add(new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
+        report.add(
+                new RecordCounts(compared + sum(Reason.DELETED) + undecided, coverage.lost(), forbidden, 0, undecided));
         for (Guarantee guarantee : List.of(Guarantee.DURABILITY, Guarantee.NO_DUPLICATES)) {
             report.compared(guarantee, compared, "record", "%s of your clients");
         }
@@ -143,7 +144,8 @@ public final class ExternalWrites {
             // Sunder's workload must not satisfy a claim in place of the user's clients.
             history.claim().guarantees().stream()
                     .filter(claimed -> !TRACED.contains(claimed))
-                    .forEach(claimed -> report.untested(claimed, "your clients", "only the loss and duplication of their writes are traced"));
+                    .forEach(claimed -> report.untested(
+                            claimed, "your clients", "only the loss and duplication of their writes are traced"));
         }
         if (isRelevant(coverage)) {
             report.add(coverage);

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.finding;
 
-import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -8,6 +7,7 @@ import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.DurabilitySettings;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.UnknownReason;
@@ -101,7 +101,16 @@ public record CheckResult(
     /** Returns this result without its comparisons, so that it can break a guarantee but not make one hold. */
     public CheckResult withoutComparisons() {
         return new CheckResult(
-                findings, unknown, List.of(), untested, records, partitions, clients, application, riskySettings, settings);
+                findings,
+                unknown,
+                List.of(),
+                untested,
+                records,
+                partitions,
+                clients,
+                application,
+                riskySettings,
+                settings);
     }
 
     /** Returns this result with at most {@code maxExamples} examples in each entry of its findings. */
@@ -109,6 +118,15 @@ public record CheckResult(
         List<Findings> fewer =
                 findings.stream().map(found -> found.limited(maxExamples)).toList();
         return new CheckResult(
-                fewer, unknown, comparisons, untested, records, partitions, clients, application, riskySettings, settings);
+                fewer,
+                unknown,
+                comparisons,
+                untested,
+                records,
+                partitions,
+                clients,
+                application,
+                riskySettings,
+                settings);
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.finding;
 
-import java.util.stream.Stream;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.Extent.OffsetRange;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What the dumps of a partition's replicas contain.
@@ -31,7 +31,10 @@ public record DumpCoverage(
                         ranges(logs, copies -> copies > 1),
                         ranges(logs, copies -> copies == 1),
                         continuingBatches(logs),
-                        batches(logs, true).mapToLong(LogBatch::firstOffset).distinct().count()));
+                        batches(logs, true)
+                                .mapToLong(LogBatch::firstOffset)
+                                .distinct()
+                                .count()));
     }
 
     private static List<OffsetRange> ranges(List<ObservedLog> logs, LongPredicate copies) {
@@ -55,8 +58,10 @@ public record DumpCoverage(
     }
 
     private static long continuingBatches(List<ObservedLog> logs) {
-        long all = batches(logs, false).mapToLong(LogBatch::firstOffset).distinct().count();
-        long producers = batches(logs, false).mapToLong(LogBatch::producerId).distinct().count();
+        long all =
+                batches(logs, false).mapToLong(LogBatch::firstOffset).distinct().count();
+        long producers =
+                batches(logs, false).mapToLong(LogBatch::producerId).distinct().count();
         return Math.max(0, all - producers);
     }
 

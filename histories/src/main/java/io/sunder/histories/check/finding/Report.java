@@ -1,7 +1,7 @@
 package io.sunder.histories.check.finding;
 
-import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.CheckResult.Comparisons;
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;

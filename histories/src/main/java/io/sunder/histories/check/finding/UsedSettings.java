@@ -51,7 +51,9 @@ public final class UsedSettings {
         Records records = partition.records();
         for (int row = 0; row < records.size(); row++) {
             if (records.sent(row) && !records.isCopy(row)) {
-                Acks level = records.inTransaction(row) ? Acks.ALL : records.acks(row, contract.get().acks());
+                Acks level = records.inTransaction(row)
+                        ? Acks.ALL
+                        : records.acks(row, contract.get().acks());
                 used.acks.add(level);
                 if (records.acked(row) && level != Acks.NONE) {
                     used.acknowledged(records.invoked(row), records.completed(row));
@@ -70,7 +72,9 @@ public final class UsedSettings {
         }
         for (ProducedBatch batch : batches) {
             used.acks.add(batch.acks());
-            used.acknowledged(batch.firstAttempt().eventsBefore() - 1, batch.acknowledgement().eventsBefore());
+            used.acknowledged(
+                    batch.firstAttempt().eventsBefore() - 1,
+                    batch.acknowledgement().eventsBefore());
         }
         return used.result();
     }
@@ -109,10 +113,11 @@ public final class UsedSettings {
     /** A topic that the header does not list was created during the run, which is its first change. */
     private Stream<Contract> contracts(HistoryHeader header) {
         Contract initial = header.contract(partition);
-        Stream<Contract> changed = history.cluster().contractEvents(HistoryHeader.HeaderTopic.nameOf(partition)).values().stream()
-                .flatMap(event -> event instanceof ContractEvent.Changed change
-                        ? Stream.of(change.contract().applyTo(initial))
-                        : Stream.empty());
+        Stream<Contract> changed =
+                history.cluster().contractEvents(HistoryHeader.HeaderTopic.nameOf(partition)).values().stream()
+                        .flatMap(event -> event instanceof ContractEvent.Changed change
+                                ? Stream.of(change.contract().applyTo(initial))
+                                : Stream.empty());
         return header.lists(partition) ? Stream.concat(Stream.of(initial), changed) : changed;
     }
 }

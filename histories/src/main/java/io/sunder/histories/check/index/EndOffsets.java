@@ -1,10 +1,10 @@
 package io.sunder.histories.check.index;
 
-import java.util.function.BiPredicate;
-import java.util.stream.IntStream;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** The end offset responses of one partition, in event order. */
 public final class EndOffsets {
@@ -67,7 +67,8 @@ public final class EndOffsets {
     /** Counts the responses that could have been below the previous one to their process, if both events match. */
     public long countRepeated(BiPredicate<Long, Long> filter) {
         return IntStream.range(0, size)
-                .filter(i -> precedingEvents.get(i) != Records.NONE && filter.test(precedingEvents.get(i), events.get(i)))
+                .filter(i ->
+                        precedingEvents.get(i) != Records.NONE && filter.test(precedingEvents.get(i), events.get(i)))
                 .count();
     }
 

@@ -85,7 +85,7 @@ public final class PartitionIndex {
             long firstOffset,
             LongSupplier lastPollEvent,
             LongSupplier highestOffset,
- LongSupplier continuedPolls) {}
+            LongSupplier continuedPolls) {}
 
     public PartitionIndex(String name) {
         this.name = name;

@@ -290,7 +290,7 @@ final class Reader {
                             offset,
                             () -> at.event,
                             () -> at.highestOffset,
- () -> at.continuedPolls));
+                            () -> at.continuedPolls));
         } else if (!withinPoll && !inGroup && at.rewindOffset != Position.NO_OFFSET) {
             at.continuedPolls++;
         }

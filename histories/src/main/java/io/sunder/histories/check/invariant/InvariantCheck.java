@@ -16,7 +16,6 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
-import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.Comparator;
 import java.util.List;

@@ -89,7 +89,8 @@ public final class ReplicaTimeline {
                 && polled.logEnd().isPresent()
                 && polled.asOf().isEmpty()) {
             // An offset of any age could not refute the excuse for a loss.
-            throw new MalformedEventException(partition + ".as-of is missing; it is required if the header has started");
+            throw new MalformedEventException(
+                    partition + ".as-of is missing; it is required if the header has started");
         }
         add(
                 partition,

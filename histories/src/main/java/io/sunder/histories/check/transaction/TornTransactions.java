@@ -2,21 +2,21 @@ package io.sunder.histories.check.transaction;
 
 import static io.sunder.histories.history.ClientRole.PRODUCER;
 
-import io.sunder.histories.history.Guarantee;
-import java.util.BitSet;
-import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
-import io.sunder.histories.history.read.Event;
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;
 import io.sunder.histories.check.anomaly.VisibleTransactions;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -76,7 +76,9 @@ public final class TornTransactions {
         for (int partition = 0; partition < history.partitionCount(); partition++) {
             Records records = history.partition(partition).records();
             long latestSendEvent = records.latestSentRead(Long.MAX_VALUE);
-            boolean readToEnd = history.finalRead(partition).filter(PartitionFinalRead::complete).isPresent();
+            boolean readToEnd = history.finalRead(partition)
+                    .filter(PartitionFinalRead::complete)
+                    .isPresent();
             IntStream.range(0, records.size()).filter(records::inTransaction).forEach(row -> {
                 int transaction = records.operation(row);
                 if (records.wasRead(row)) {

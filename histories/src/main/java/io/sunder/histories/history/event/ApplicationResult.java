@@ -20,10 +20,7 @@ import java.util.zip.CRC32C;
  * @param content the result's content in the form of {@link #shortForm}
  */
 public record ApplicationResult(
-        Optional<String> id,
-        Optional<Position> position,
-        Optional<String> key,
-        Optional<String> content) {
+        Optional<String> id, Optional<Position> position, Optional<String> key, Optional<String> content) {
     /** The content of a result without a value. */
     public static final String TOMBSTONE = "null";
 

@@ -36,7 +36,10 @@ public sealed interface ContractEvent extends ObserverEvent {
      */
     @JsonTypeName("changed")
     @JsonPropertyOrder({"topic", "not-before", "contract"})
-    record Changed(String topic, ContractOverrides contract, @JsonProperty("not-before") OptionalLong notBeforeEvent) implements ContractEvent {
+    record Changed(
+            String topic,
+            ContractOverrides contract,
+            @JsonProperty("not-before") OptionalLong notBeforeEvent) implements ContractEvent {
         @Override
         public String describe() {
             return "the contract of " + topic + " becomes "

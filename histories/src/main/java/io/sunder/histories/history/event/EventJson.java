@@ -47,7 +47,8 @@ public final class EventJson {
     static JsonNode write(RunEvent event) {
         ObjectNode json = NODES.objectNode();
         if (event instanceof PartitionReports all) {
-            all.reports().forEach((partition, report) -> json.set(partition.text(), StrictJson.MAPPER.valueToTree(report)));
+            all.reports()
+                    .forEach((partition, report) -> json.set(partition.text(), StrictJson.MAPPER.valueToTree(report)));
             return json;
         } else if (event instanceof LocalStartOffsets starts) {
             starts.offsets().forEach((partition, offset) -> json.put(partition.text(), offset));
@@ -161,16 +162,20 @@ public final class EventJson {
             return note.map(kind -> new Note(kind, StrictJson.list(value, "problems", String.class)));
         }
         // A value with all three fields is meant as Sunder's, so that an unknown phase is an error.
-        boolean isFault = value.has("id") && value.has("phase") && (FAULT_PHASES.contains(phase) || value.has("targets"));
+        boolean isFault =
+                value.has("id") && value.has("phase") && (FAULT_PHASES.contains(phase) || value.has("targets"));
         return Optional.of(
-                isFault ? StrictJson.read(completed(f, fields), VALUE, FaultEvent.class) : new NemesisEvent.Unpaired(f));
+                isFault
+                        ? StrictJson.read(completed(f, fields), VALUE, FaultEvent.class)
+                        : new NemesisEvent.Unpaired(f));
     }
 
     /** Returns the fields of a fault's event as Sunder writes them. A blank description counts as missing. */
     private static ObjectNode completed(String f, ObjectNode value) {
         ObjectNode fields = value.deepCopy();
         Stream.of("trigger", "witness", "note", "error")
-                .filter(name -> value.path(name).isString() && value.get(name).asString().isBlank())
+                .filter(name -> value.path(name).isString()
+                        && value.get(name).asString().isBlank())
                 .forEach(fields::remove);
         if (!fields.hasNonNull("witness") && value.path("phase").asString("").equals("witness")) {
             String others = value.propertyStream()

@@ -34,7 +34,10 @@ public sealed interface LoggedChange extends PartitionReport {
             long time,
             Role role,
             @JsonProperty(defaultValue = "-1") long epoch,
-            @JsonProperty(value = "leo", defaultValue = "-1") long logEnd,
+
+            @JsonProperty(value = "leo", defaultValue = "-1")
+            long logEnd,
+
             @JsonProperty(value = "hw", defaultValue = "-1") long highWatermark)
             implements LoggedChange {}
 
@@ -89,6 +92,5 @@ public sealed interface LoggedChange extends PartitionReport {
             int broker,
             long time,
 
-            @JsonProperty("resigned-in")
-            long epoch) implements LoggedChange {}
+            @JsonProperty("resigned-in") long epoch) implements LoggedChange {}
 }

@@ -48,7 +48,8 @@ public sealed interface NodeEvent extends ObserverEvent {
 
     /** Precedes the launch of an incarnation. */
     @JsonTypeName("started")
-    record Started(int node, @JsonProperty(defaultValue = "-1") int incarnation, Role role) implements NodeEvent {}
+    record Started(
+            int node, @JsonProperty(defaultValue = "-1") int incarnation, Role role) implements NodeEvent {}
 
     /**
      * Follows the end of an incarnation.
@@ -68,5 +69,6 @@ public sealed interface NodeEvent extends ObserverEvent {
 
     /** A broker has reported one of its log directories as offline. */
     @JsonTypeName("log-dir-offline")
-    record LogDirOffline(int node, Role role, String logDir, @Minimum(0) OptionalLong asOf) implements NodeEvent {}
+    record LogDirOffline(
+            int node, Role role, String logDir, @Minimum(0) OptionalLong asOf) implements NodeEvent {}
 }

@@ -98,8 +98,7 @@ public sealed interface QuorumEvent extends ObserverEvent {
      * @param behind the other nodes
      */
     @JsonTypeName("recovery")
-    record MetadataRecovery(long waitedMs, List<Integer> current, List<Integer> behind)
-            implements QuorumEvent {
+    record MetadataRecovery(long waitedMs, List<Integer> current, List<Integer> behind) implements QuorumEvent {
         public MetadataRecovery {
             current = List.copyOf(current);
             behind = List.copyOf(behind);

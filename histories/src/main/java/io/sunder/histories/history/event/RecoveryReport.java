@@ -32,7 +32,10 @@ public record RecoveryReport(
         long limitMs,
         long retryTimeoutMs,
         NodeStatus controller,
-        @JsonDeserialize(converter = RecoveryReport.NodesById.class) Map<Integer, NodeStatus> nodes,
+
+        @JsonDeserialize(converter = RecoveryReport.NodesById.class)
+        Map<Integer, NodeStatus> nodes,
+
         List<PartitionStatus> partitions,
         Optional<List<Integer>> outage)
         implements ObserverEvent {

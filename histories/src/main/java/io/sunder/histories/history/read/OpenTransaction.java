@@ -29,6 +29,8 @@ public record OpenTransaction(String partition, long producerId, long startOffse
         JsonNode value = event.value()
                 .filter(JsonNode::isArray)
                 .orElseThrow(() -> new MalformedEventException("the value of open-transactions must be a list"));
-        return value.valueStream().map(open -> StrictJson.read(open, "value[]", OpenTransaction.class)).toList();
+        return value.valueStream()
+                .map(open -> StrictJson.read(open, "value[]", OpenTransaction.class))
+                .toList();
     }
 }

@@ -253,7 +253,13 @@ public final class PackedHistory {
             }
             logs.setBatches(chosen.test(partitions.name(id)) ? batches : List.of());
             logs.endLog(
-                    id, outline.number(), outline.number(), outline.number(), outline.number() != 0, outline.number(), event.records());
+                    id,
+                    outline.number(),
+                    outline.number(),
+                    outline.number(),
+                    outline.number() != 0,
+                    outline.number(),
+                    event.records());
         }
     }
 

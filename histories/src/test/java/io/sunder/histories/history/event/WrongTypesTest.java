@@ -84,7 +84,8 @@ class WrongTypesTest {
 
     @Test
     void aRecordedLogEndOffsetNeedsItsAge() throws IOException {
-        JsonNode row = json("{'index':0,'process':'observer','type':'info','f':'replica','value':{'a':{'replica':1,'leo':5}}}");
+        JsonNode row = json(
+                "{'index':0,'process':'observer','type':'info','f':'replica','value':{'a':{'replica':1,'leo':5}}}");
         HistoryCheck.check(file(row.toString()));
 
         Path recorded = file(json(HEADER) + "\n" + row);

@@ -43,10 +43,13 @@ record TestedSummary(List<String> programs, List<String> settings, List<String> 
                     .map(result -> result.guarantees().settings())
                     .reduce(DurabilitySettings::plus)
                     .flatMap(DurabilitySettings::describe)
-                    .ifPresent(line -> scenarios.computeIfAbsent(line, unused -> new ArrayList<>()).add(row.scenario()));
+                    .ifPresent(line -> scenarios
+                            .computeIfAbsent(line, unused -> new ArrayList<>())
+                            .add(row.scenario()));
         }
         return scenarios.entrySet().stream()
-                .map(entry -> Printable.line(entry.getKey() + (scenarios.size() == 1 ? "" : ", in " + names(entry.getValue()))));
+                .map(entry -> Printable.line(
+                        entry.getKey() + (scenarios.size() == 1 ? "" : ", in " + names(entry.getValue()))));
     }
 
     private static List<String> settings(Provenance tested) {

@@ -277,12 +277,13 @@ class EpisodeGeneratorTest {
 
     @Test
     void everySettingOfAnEpisodeAndOfItsUserIsInEffect() {
-        EpisodeGenerator generator =
-                generator("kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
+        EpisodeGenerator generator = generator(
+                "kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
         Set<String> warnings = new TreeSet<>();
         for (int i = 1; i <= 500; i++) {
             Scenario scenario = generator.scenario(generator.draw(40 * i, draws), "t", i);
-            warnings.addAll(RequestComparison.beforeStart(ScheduleFile.replaySettings(Map.of(), scenario, "name: s", Path.of(""))));
+            warnings.addAll(RequestComparison.beforeStart(
+                    ScheduleFile.replaySettings(Map.of(), scenario, "name: s", Path.of(""))));
         }
 
         assertThat(warnings).isEmpty();

@@ -55,7 +55,8 @@ class TestedSummaryTest {
     @Test
     void everySummaryOfAPassedCampaignSaysWhatWasTested(@TempDir Path directory) throws IOException {
         ResultFile file = new ResultFile(directory);
-        var effective = new DurabilitySettings(List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1));
+        var effective =
+                new DurabilitySettings(List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1));
         file.add(result("calm", "4.3.1", "KIP-101")
                 .withFindings(new TrialFindings(List.of(), List.of(), Set.of(), Guarantees.NONE.with(effective))));
         CampaignPlan plan = new CampaignPlan(List.of(new CampaignCase("calm", 1, "calm")), "1", Map.of(), List.of());
@@ -70,7 +71,9 @@ class TestedSummaryTest {
                         Files.readString(stepSummary)))
                 .allSatisfy(text -> assertThat(text)
                         .contains("kafka 4.3.1", "KIP-101", "sarama 1.62", "claims acks", "Sunder 7.7.7")
-                        .contains("replication factor 3, minimum ISR 1 or 2", "off; smallest ISR at an acknowledgement: 1")
+                        .contains(
+                                "replication factor 3, minimum ISR 1 or 2",
+                                "off; smallest ISR at an acknowledgement: 1")
                         .contains("num.io.threads", "(Kafka: 8)", "log.roll.hours is not in effect"));
     }
 

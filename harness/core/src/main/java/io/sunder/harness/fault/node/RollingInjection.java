@@ -110,7 +110,8 @@ final class RollingInjection extends NodeInjection {
         if (now instanceof ApacheKafka.Release release) {
             logged.ifPresent(version -> release.requireVersion(version, "node " + id));
         }
-        boolean agrees = now.expectedVersion().isEmpty() || now.expectedVersion().equals(logged);
+        boolean agrees =
+                now.expectedVersion().isEmpty() || now.expectedVersion().equals(logged);
         return changed && agrees
                 ? Optional.of(" of " + now + ", previously " + before
                         + versionLine.map(line -> " (it logged: " + line + ")").orElse(""))

@@ -43,9 +43,8 @@ public final class SecretSettings {
             '\'', Pattern.compile(SCHEME + "([^'\\n]++)"),
             '"', Pattern.compile(SCHEME + "((?:[^\"\\\\\\n]|\\\\(?!\"))++)"));
 
-    private static final Pattern VALUE = Pattern.compile(
-            "\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|" + SCHEME
-                    + "(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
+    private static final Pattern VALUE = Pattern.compile("\\\\?\"((?:[^\"\\\\\\n]|\\\\(?!\"))*+)\\\\?\"|'([^'\\n]*+)'|"
+            + SCHEME + "(\\$?\\{[^{}\\s\"]++}|[^\\s\"'&;,|<>(){}]++)");
 
     /** Credentials that have no name. The first group of each pattern is the secret. */
     private static final List<Pattern> UNNAMED = List.of(

@@ -131,7 +131,8 @@ final class TraceOutput {
         endNanos = entry.timeNanos();
         if (entry instanceof TraceMessage) {
             messages++;
-        } else if (entry instanceof TraceGap gap && (gap.kind() == TraceGap.Kind.FRAME || gap.kind() == TraceGap.Kind.CONSUMER_FRAME)) {
+        } else if (entry instanceof TraceGap gap
+                && (gap.kind() == TraceGap.Kind.FRAME || gap.kind() == TraceGap.Kind.CONSUMER_FRAME)) {
             unparsed++;
         } else if (entry instanceof TraceGap gap && gap.kind() == TraceGap.Kind.CONNECTION) {
             unreadableConnections++;

@@ -71,8 +71,9 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         Scenario actual = replicated(scenario, view::replicas);
         Map<String, Map<String, String>> configurations = topics.configurations(scenario.topics());
         RequestComparison.uncleanElections(run.settings().cluster())
-                .ifPresent(enabled -> scenario.topics().forEach(topic -> Objects.requireNonNull(configurations.get(topic.name()))
-                        .put(UNCLEAN, topic.config().getOrDefault(UNCLEAN, enabled.toString()))));
+                .ifPresent(enabled -> scenario.topics()
+                        .forEach(topic -> Objects.requireNonNull(configurations.get(topic.name()))
+                                .put(UNCLEAN, topic.config().getOrDefault(UNCLEAN, enabled.toString()))));
         boolean eligibleLeaders = target.alwaysKeepsEligibleLeaders()
                 || (admin.supports(ApiKeys.UPDATE_FEATURES) && admin.hasEligibleLeaderReplicas());
         List<TopicSpec> internal =
@@ -175,7 +176,9 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         Target target = bed.cluster().target();
         Collection<ConfigEntry> entries = target.jvm().isPresent() ? admin.brokerConfiguration() : List.of();
         Map<String, String> configuration = target.jvm().isPresent() ? Map.of() : topics.brokerConfiguration();
-        String log = target.existingCluster().isPresent() ? "" : bed.cluster().node(1).files().logHead();
+        String log = target.existingCluster().isPresent()
+                ? ""
+                : bed.cluster().node(1).files().logHead();
         List<String> warnings =
                 new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries)).compare(log, bed.image());
         KafkaDefinitions defaults = target instanceof ApacheKafka

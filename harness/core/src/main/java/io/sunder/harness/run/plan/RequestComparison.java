@@ -129,7 +129,8 @@ public final class RequestComparison {
                 .filter(node -> same(value, cluster.propertiesOf(node).getOrDefault(name, "")))
                 .toList();
         Optional<String> preferred = InheritedSetting.preferredTo(name).stream()
-                .filter(other -> nodes.stream().allMatch(node -> cluster.propertiesOf(node).containsKey(other)))
+                .filter(other -> nodes.stream()
+                        .allMatch(node -> cluster.propertiesOf(node).containsKey(other)))
                 .findFirst();
         boolean likeKafka = cluster.target().jvm().isPresent();
         if (likeKafka && !isDefined(name)) {
@@ -167,14 +168,18 @@ public final class RequestComparison {
     private void compareDefault(String name, String value, ToIntFunction<TopicSpec> count) {
         List<TopicSpec> topics = actual.scenario().topics();
         if (topics.stream().noneMatch(topic -> same(value, Integer.toString(count.applyAsInt(topic))))) {
-            notInEffect(name + "=" + value, "the topic " + topics.get(0).name() + " has " + count.applyAsInt(topics.get(0)));
+            notInEffect(
+                    name + "=" + value,
+                    "the topic " + topics.get(0).name() + " has " + count.applyAsInt(topics.get(0)));
         }
     }
 
     /** Warns if no topic has the value that some nodes give as its default. */
     private void compareInherited(String name, String value, InheritedSetting setting, List<Node> nodes) {
         boolean forInternalTopics = !OF_USER_TOPICS.contains(setting.name())
-                && !scenario.cluster().internalTopics(scenario.workload().kind()).isEmpty();
+                && !scenario.cluster()
+                        .internalTopics(scenario.workload().kind())
+                        .isEmpty();
         if (forInternalTopics || SEGMENT_TIMES.contains(name)) {
             return;
         }
@@ -220,7 +225,8 @@ public final class RequestComparison {
     private void compareClients(WorkloadSettings workload) {
         boolean builtIn = ClientChoice.program(scenario).isEmpty();
         new TreeMap<>(workload.get(Workload.PRODUCER)).forEach((name, value) -> {
-            String used = workload.transactorProperties().getOrDefault(name, value).toString();
+            String used =
+                    workload.transactorProperties().getOrDefault(name, value).toString();
             if (builtIn && !KafkaDefinitions.PRODUCER.names().contains(name)) {
                 unknown("the producer", name, KafkaDefinitions.PRODUCER);
             } else if (!same(value, used) && !(name.equals("acks") && same(value, "-1"))) {

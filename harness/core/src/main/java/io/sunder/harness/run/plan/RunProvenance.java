@@ -27,6 +27,7 @@ import org.apache.kafka.common.utils.internals.AppInfoParser;
 public final class RunProvenance {
     /** Kafka logs this line at startup. It also identifies a local build, and the contents of an image. */
     private static final Pattern COMMIT = Pattern.compile("Kafka commitId: (\\p{XDigit}{1,64})");
+
     private static final String MAVEN_DESCRIPTOR = "/META-INF/maven/io.sunder/sunder-core/pom.properties";
     private static final String KAFKA_CLIENTS = "kafka-clients";
 

@@ -121,7 +121,8 @@ abstract class TracedLinks {
         recording = recorder.begin(
                 directory.resolve("trace.jsonl"),
                 limitBytes,
-                new TraceRecorder.TracedHistory("a run", System.nanoTime(), events::get, checksums::add, losses::add, losses::add));
+                new TraceRecorder.TracedHistory(
+                        "a run", System.nanoTime(), events::get, checksums::add, losses::add, losses::add));
     }
 
     Wire record(LinkId link) throws IOException {

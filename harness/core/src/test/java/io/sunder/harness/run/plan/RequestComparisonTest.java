@@ -23,7 +23,8 @@ class RequestComparisonTest {
 
     private static List<String> compare(String yaml, Map<String, String> topic, boolean eligibleLeaders, String log) {
         RunSettings settings = settings(yaml);
-        var reported = new RunHeader.EffectiveSettings(Map.of("orders", topic), List.of(), eligibleLeaders, false, true);
+        var reported =
+                new RunHeader.EffectiveSettings(Map.of("orders", topic), List.of(), eligibleLeaders, false, true);
         TopicContracts actual = new TopicContracts(settings.scenario(), reported);
         return new RequestComparison(settings, actual, Map.of("log.initial.task.delay.ms", false))
                 .compare(log, Optional.of("mine:1"));
@@ -56,7 +57,10 @@ class RequestComparisonTest {
             workload: {name: share, consumer: {isolation.level: read_committed}}             | isolation.level is not in effect
             """)
     void aSettingWithoutEffectGetsAWarning(String yaml, String warning) {
-        assertThat(RequestComparison.beforeStart(settings(yaml))).singleElement().asString().contains(warning);
+        assertThat(RequestComparison.beforeStart(settings(yaml)))
+                .singleElement()
+                .asString()
+                .contains(warning);
     }
 
     @ParameterizedTest
@@ -76,7 +80,10 @@ class RequestComparisonTest {
         String yaml = "properties: {min.insync.replicas@2: 2, min.insync.replicas@3: 2}";
         Map<String, String> reported = Map.of("min.insync.replicas", "1");
 
-        assertThat(compare(yaml, reported, true, LOG)).singleElement().asString().contains("=1, the value of the controller");
+        assertThat(compare(yaml, reported, true, LOG))
+                .singleElement()
+                .asString()
+                .contains("=1, the value of the controller");
         assertThat(compare(yaml, reported, false, LOG)).isEmpty();
     }
 
@@ -84,9 +91,12 @@ class RequestComparisonTest {
     void theRunningClusterDecides() {
         String yaml = "topics: [{name: orders, config: {min.cleanable.dirty.ratio: '0.00010'}}]";
 
-        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "1.0E-4"), true, LOG)).isEmpty();
-        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "0.5"), true, LOG)).hasSize(1);
-        assertThat(compare("properties: {log.initial.task.delay.ms: 1}", Map.of(), true, LOG)).hasSize(1);
+        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "1.0E-4"), true, LOG))
+                .isEmpty();
+        assertThat(compare(yaml, Map.of("min.cleanable.dirty.ratio", "0.5"), true, LOG))
+                .hasSize(1);
+        assertThat(compare("properties: {log.initial.task.delay.ms: 1}", Map.of(), true, LOG))
+                .hasSize(1);
     }
 
     @ParameterizedTest
