@@ -105,6 +105,9 @@ public final class InvariantCheck {
         if (summary.earlyEnd().isPresent() && (monitor.hasFollowers() || summary.messages() == 0)) {
             return summary.earlyEnd();
         }
+        if (monitor.missedWrite().isPresent() && monitor.hasFollowers()) {
+            return monitor.missedWrite().map(TraceGap::describe);
+        }
         boolean missedEpoch = monitor.unexplainedFetches().values().stream()
                 .anyMatch(message -> message.body() instanceof FetchApi.Request fetch
                         && fetch.partitions().stream().anyMatch(position -> position.currentLeaderEpoch() >= 0));

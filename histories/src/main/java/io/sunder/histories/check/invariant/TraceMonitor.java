@@ -56,6 +56,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final Map<String, Integer> incarnations = new HashMap<>();
     private final Map<Long, TraceMessage> requests = new LinkedHashMap<>();
     private Optional<TraceGap> gap = Optional.empty();
+    private Optional<TraceGap> missedWrite = Optional.empty();
     private long followerFetches;
     private boolean hasFollowers;
 
@@ -107,6 +108,11 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .toList();
     }
 
+    /** Returns the first gap that may hide an acknowledgement to a client. The check continues after it. */
+    Optional<TraceGap> missedWrite() {
+        return missedWrite;
+    }
+
     /** Returns the gap at which the check ended. */
     Optional<TraceGap> gap() {
         return gap;
@@ -129,6 +135,10 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (entry instanceof TraceGap missing && !missing.involvesClient()) {
             // No proof rests on the absence of a client's message.
             gap = Optional.of(missing);
+        } else if (entry instanceof TraceGap missing
+                && missing.kind() == TraceGap.Kind.FRAME
+                && missedWrite.isEmpty()) {
+            missedWrite = Optional.of(missing);
         }
     }
 

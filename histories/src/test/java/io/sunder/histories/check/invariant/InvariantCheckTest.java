@@ -90,6 +90,13 @@ class InvariantCheckTest extends TracedRun {
     }
 
     @Test
+    void aWriteThatCannotBeDecodedLosesTheEvidence() {
+        trace.fetch(2, 1, 0, 0, -1);
+        trace.gap(TraceGap.Kind.FRAME, TraceBuilder.CLIENT, 1);
+        assertLost("the trace has a gap from 0.0 s on", verdict());
+    }
+
+    @Test
     void aGapBeforeTheFirstFetchOfAFollowerLeavesReplicationUnchecked() {
         assertNotChecked("the trace has no fetches of followers", verdict());
         trace.gap(TraceGap.Kind.CONNECTION, 2, 1);
