@@ -179,8 +179,12 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         String log = target.existingCluster().isPresent()
                 ? ""
                 : bed.cluster().node(1).files().logHead();
-        List<String> warnings =
-                new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries)).compare(log, bed.image());
+        Map<String, String> values = new TreeMap<>(configuration);
+        entries.stream()
+                .filter(entry -> entry.value() != null)
+                .forEach(entry -> values.put(entry.name(), entry.value()));
+        List<String> warnings = new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries), values)
+                .compare(log, bed.image());
         KafkaDefinitions defaults = target instanceof ApacheKafka
                 ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
                 : KafkaDefinitions.BROKER;

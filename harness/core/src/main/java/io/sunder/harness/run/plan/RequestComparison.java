@@ -50,7 +50,7 @@ public final class RequestComparison {
 
     /** A default for another topic setting than these may be meant only for the internal topics. */
     private static final Set<String> OF_USER_TOPICS =
-            Set.of(MIN_ISR, UNCLEAN, "cleanup.policy", "retention.ms", "retention.bytes");
+            Set.of(MIN_ISR, UNCLEAN, "cleanup.policy", "retention.ms", "retention.bytes", "flush.messages", "flush.ms");
 
     /** A hunt sets these for a cluster that its episodes share, and some episodes override them on purpose. */
     private static final Set<String> SEGMENT_TIMES = Set.of("log.roll.ms", "log.segment.delete.delay.ms");
@@ -59,6 +59,7 @@ public final class RequestComparison {
     private final ClusterSpec cluster;
     private final TopicContracts actual;
     private final Map<String, Boolean> defined;
+    private final Map<String, String> values;
     private final Set<String> warnings = new LinkedHashSet<>();
 
     /**
@@ -66,18 +67,21 @@ public final class RequestComparison {
      *
      * @param actual the topics as they exist
      * @param defined whether the broker defines each name in its configuration; empty if that is unknown
+     * @param values the values that the broker reports
      */
-    public RequestComparison(RunSettings requested, TopicContracts actual, Map<String, Boolean> defined) {
+    public RequestComparison(
+            RunSettings requested, TopicContracts actual, Map<String, Boolean> defined, Map<String, String> values) {
         this.scenario = requested.scenario();
         this.cluster = requested.cluster();
         this.actual = actual;
         this.defined = defined;
+        this.values = values;
     }
 
     /** Returns the warnings that need no running cluster. */
     public static List<String> beforeStart(RunSettings requested) {
         TopicContracts planned = new TopicContracts(requested.scenario(), RunHeader.EffectiveSettings.UNKNOWN);
-        return new RequestComparison(requested, planned, Map.of()).compareSettings();
+        return new RequestComparison(requested, planned, Map.of(), Map.of()).compareSettings();
     }
 
     /** Returns whether any controller enables unclean elections, if nodes differ, so that no broker can report it. */
@@ -146,7 +150,21 @@ public final class RequestComparison {
         } else if (name.equals(TopicSpec.DEFAULT_PARTITIONS)) {
             compareDefault(name, value, TopicSpec::partitions);
         } else {
-            InheritedSetting.from(name).ifPresent(setting -> compareInherited(name, value, setting, nodes));
+            InheritedSetting.from(name)
+                    .ifPresentOrElse(
+                            setting -> compareInherited(name, value, setting, nodes),
+                            () -> compareReported(name, value, nodes));
+        }
+    }
+
+    /** Compares only numbers and switches, because Sunder adapts paths and addresses to each node. */
+    private void compareReported(String name, String value, List<Node> nodes) {
+        String reported = SecretSettings.masked(Map.of(name, values.getOrDefault(name, value)))
+                .getOrDefault(name, "");
+        if (nodes.stream().anyMatch(node -> node.id() == 1)
+                && reported.matches("-?[\\d.]+|true|false")
+                && !same(value, reported)) {
+            notInEffect(name + "=" + value, "broker 1 reports " + reported);
         }
     }
 

@@ -101,7 +101,9 @@ public final class RunProvenance {
         String log = nodes.log();
         Optional<String> version = target.family().equals(BuiltInBroker.NAME)
                 ? Optional.of(sunderVersion())
-                : ApacheKafka.loggedVersion(log).or(target::expectedVersion);
+                : ApacheKafka.loggedVersion(log)
+                        .or(() -> target.expectedVersion()
+                                .filter(any -> nodes.image().isEmpty()));
         String build = Stream.of(
                         nodes.image().map(image -> "image " + image),
                         find(COMMIT, log).map(commit -> "commit " + commit),

@@ -26,8 +26,20 @@ class RequestComparisonTest {
         var reported =
                 new RunHeader.EffectiveSettings(Map.of("orders", topic), List.of(), eligibleLeaders, false, true);
         TopicContracts actual = new TopicContracts(settings.scenario(), reported);
-        return new RequestComparison(settings, actual, Map.of("log.initial.task.delay.ms", false))
+        return new RequestComparison(
+                        settings,
+                        actual,
+                        Map.of("log.initial.task.delay.ms", false),
+                        Map.of("replica.lag.time.max.ms", "30000"))
                 .compare(log, Optional.of("mine:1"));
+    }
+
+    @Test
+    void anotherValueOnTheBrokerGetsAWarning() {
+        assertThat(compare("properties: {replica.lag.time.max.ms: 5000}", Map.of(), true, LOG))
+                .containsExactly("replica.lag.time.max.ms=5000 is not in effect: broker 1 reports 30000");
+        assertThat(compare("properties: {replica.lag.time.max.ms: 30000}", Map.of(), true, LOG))
+                .isEmpty();
     }
 
     @Test
