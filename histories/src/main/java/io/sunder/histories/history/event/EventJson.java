@@ -115,7 +115,7 @@ public final class EventJson {
             return Optional.of(StrictJson.read(row, name, PartitionReport.Leadership.class));
         }
         Optional<Class<? extends LoggedChange>> logged = loggedChange(row);
-        if (logged.isEmpty() && !row.has("at")) {
+        if (logged.isEmpty() && (row.has("leo") || !row.has("at"))) {
             return Optional.of(StrictJson.read(row, name, PartitionReport.Polled.class));
         }
         // Only a logged change has a time. One of an unknown kind is no response to the observer.
