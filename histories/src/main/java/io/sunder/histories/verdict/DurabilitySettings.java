@@ -37,22 +37,25 @@ public record DurabilitySettings(
 
     /** Returns one line, unless the settings are unknown. */
     public Optional<String> describe() {
-        return equals(NONE) ? Optional.empty() : Optional.of(String.join("; ", parts()));
+        return format(
+                "replication factor %s, minimum ISR %s, acks=%s, unclean elections %s; smallest ISR at an acknowledgement: %s");
     }
 
-    /** Returns the parts of {@link #describe}: the settings, and the smallest ISR. */
-    public List<String> parts() {
+    /** Returns a form of {@link #describe} for one row of a terminal. */
+    public Optional<String> abbreviate() {
+        return format("replicas %s, min ISR %s, acks=%s, unclean %s; smallest ISR at ack: %s");
+    }
+
+    private Optional<String> format(String pattern) {
         if (equals(NONE)) {
-            return List.of();
+            return Optional.empty();
         }
         List<String> unclean = uncleanLeaderElection.stream()
                 .map(enabled -> enabled ? "on" : "off")
                 .toList();
-        return List.of(
-                "replication factor " + listed(replicationFactor) + ", minimum ISR " + listed(minInsyncReplicas)
-                        + ", acks=" + listed(acks) + ", unclean elections " + listed(unclean),
-                "smallest ISR at an acknowledgement: "
-                        + smallestIsr.map(String::valueOf).orElse("not observed"));
+        String isr = smallestIsr.map(String::valueOf).orElse("not observed");
+        return Optional.of(pattern.formatted(
+                listed(replicationFactor), listed(minInsyncReplicas), listed(acks), listed(unclean), isr));
     }
 
     private static String listed(List<?> values) {

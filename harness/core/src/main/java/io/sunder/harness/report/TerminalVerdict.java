@@ -50,7 +50,7 @@ public final class TerminalVerdict {
         guarantees
                 .results()
                 .forEach(result -> summary.addRow(colour(result.status()), result.label(), result.describe()));
-        guarantees.settings().parts().forEach(text -> summary.add(Rank.ESSENTIAL, "settings", text));
+        guarantees.settings().abbreviate().ifPresent(text -> summary.add(Rank.ESSENTIAL, "settings", text));
         if (!verdict.claim().isEmpty()) {
             summary.add(Rank.ESSENTIAL, "claim", verdict.claim().toString());
         }

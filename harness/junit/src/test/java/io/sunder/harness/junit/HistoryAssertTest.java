@@ -94,7 +94,7 @@ class HistoryAssertTest {
         History duplicates = new History(
                 EXAMPLES, HistoryCheck.check(EXAMPLES.resolve("duplicate.jsonl")), () -> asserted.set(true));
         assertEquals(Outcome.INVALID, duplicates.verdict().outcome());
-        assertThat(duplicates).hasNoLostWrites().has(AnomalyKind.DUPLICATE);
+        assertThat(duplicates).upholds(Guarantee.CONSISTENT_READS).has(AnomalyKind.DUPLICATE);
         assertFalse(asserted.get());
         assertThat(duplicates).isInvalid();
         assertTrue(asserted.get());

@@ -44,7 +44,11 @@ public final class UsedSettings {
     /** Returns the settings of the history's sends to a partition. */
     public static DurabilitySettings ofSends(HistoryIndex history, PartitionIndex partition) {
         Optional<Contract> contract = headerOfRun(history).map(header -> header.contract(partition.name()));
-        if (contract.isEmpty()) {
+        // The settings with which Sunder writes the input would be taken for those of the application.
+        boolean applicationWrites = history.header().flatMap(HistoryHeader::application).stream()
+                .flatMap(application -> application.outputs().stream())
+                .anyMatch(output -> !output.isSink());
+        if (contract.isEmpty() || applicationWrites) {
             return DurabilitySettings.NONE;
         }
         UsedSettings used = new UsedSettings(history, partition.name());
