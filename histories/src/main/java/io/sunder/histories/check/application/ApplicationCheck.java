@@ -251,7 +251,7 @@ public final class ApplicationCheck {
             return List.of();
         }
         if (output.order() != Order.PER_KEY && !history.claim().has(Guarantee.ORDER)) {
-            report.untested(Guarantee.ORDER, output.name(), "the results may have any order; set 'order: per-key'");
+            report.untested(Guarantee.ORDER, output.name(), "the output does not require 'order: per-key'");
             return List.of();
         }
         ResultOrder order = new ResultOrder(actual, comparison);
@@ -283,7 +283,7 @@ public final class ApplicationCheck {
                     Guarantee.AVAILABILITY,
                     inputs.committed().size(),
                     "input",
-                    "only the recovery of the application was checked");
+                    "only the application's recovery was checked");
         }
         if (history.claim().has(Guarantee.AVAILABILITY)
                 || history.expectations().progress().unavailableMs().isPresent()) {
