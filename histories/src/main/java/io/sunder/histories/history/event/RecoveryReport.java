@@ -110,7 +110,7 @@ public record RecoveryReport(
         partitions = List.copyOf(partitions);
     }
 
-    /** An entry of {@code nodes}, which a history has as a list. */
+    /** The state of one node. A history has a list of these in place of the map. */
     record NodeEntry(@Minimum(0) int node, NodeStatus state) {}
 
     static final class NodesById extends StdConverter<List<NodeEntry>, Map<Integer, NodeStatus>> {
