@@ -80,7 +80,7 @@ final class RowPlants {
                         ? at(succeeded("end-offsets"), (copy, event) -> setOffsets(copy.event(index(event)), 0))
                         : at(steps(), (copy, step) -> step.next.in(copy).insert(0, step.previous.records.get(0)));
             case ATOMICITY ->
-                at(succeeded("txn"), (copy, event) -> copy.event(index(event)).put("type", "fail"));
+                at(readTransactions(), (copy, event) -> copy.event(index(event)).put("type", "fail"));
             case PROCESSING -> skipsOfGroups();
             case AVAILABILITY ->
                 at(
@@ -148,6 +148,11 @@ final class RowPlants {
             }
         }
         return steps.stream();
+    }
+
+    private Stream<ObjectNode> readTransactions() {
+        Set<JsonNode> read = reads.stream().flatMap(one -> one.records.valueStream()).collect(Collectors.toSet());
+        return succeeded("txn").filter(event -> sends(event).anyMatch(send -> read.contains(send.get(2))));
     }
 
     private Set<Long> processes(String f) {
