@@ -151,7 +151,8 @@ final class RowPlants {
     }
 
     private Stream<ObjectNode> readTransactions() {
-        Set<JsonNode> read = reads.stream().flatMap(one -> one.records.valueStream()).collect(Collectors.toSet());
+        Set<JsonNode> read =
+                reads.stream().flatMap(one -> one.records.valueStream()).collect(Collectors.toSet());
         return succeeded("txn").filter(event -> sends(event).anyMatch(send -> read.contains(send.get(2))));
     }
 

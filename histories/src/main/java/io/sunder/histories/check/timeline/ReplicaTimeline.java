@@ -2,7 +2,6 @@ package io.sunder.histories.check.timeline;
 
 import static io.sunder.histories.verdict.Extent.seconds;
 
-import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.PartitionReport;
@@ -83,14 +82,19 @@ public final class ReplicaTimeline {
     /** The logged changes that are no {@link ReplicaReport}, in event order. */
     private final Map<String, List<Logged<?>>> otherChanges = new TreeMap<>();
 
+    private boolean hasUndatedOffsets;
+
+    /** Returns whether a polled log end offset may be of any age. It cannot refute the excuse for a loss then. */
+    public boolean hasUndatedOffsets() {
+        return hasUndatedOffsets;
+    }
+
     void add(String partition, PartitionReport report, Event event, Precision precision) {
         if (precision == Precision.LAGGING
                 && report instanceof PartitionReport.Polled polled
                 && polled.logEnd().isPresent()
                 && polled.asOf().isEmpty()) {
-            // An offset of any age could not refute the excuse for a loss.
-            throw new MalformedEventException(
-                    partition + ".as-of is missing; it is required if the header has started");
+            hasUndatedOffsets = true;
         }
         add(
                 partition,

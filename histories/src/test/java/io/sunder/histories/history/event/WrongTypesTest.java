@@ -10,6 +10,7 @@ import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.write.EdnWriter;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -89,8 +90,10 @@ class WrongTypesTest {
         HistoryCheck.check(file(row.toString()));
 
         Path recorded = file(json(HEADER) + "\n" + row);
-        HistoryException error = assertThrows(HistoryException.class, () -> HistoryCheck.check(recorded));
-        assertTrue(error.getMessage().contains("line 2: a.as-of is missing"), error.getMessage());
+        Verdict verdict = HistoryCheck.check(recorded);
+        assertTrue(
+                verdict.unknownMessages().stream().anyMatch(reason -> reason.endsWith("has no as-of")),
+                verdict.toJson());
     }
 
     @Test
