@@ -67,7 +67,9 @@ public final class TerminalVerdict {
         }
         verdict.application()
                 .ifPresent(application -> summary.addAll(Rank.ESSENTIAL, "note", application.notes(), MAX_UNCHECKED));
-        summary.add(Rank.IMPORTANT, "workload", workload(verdict));
+        // The cause of a broker's violation matters more than the number of operations.
+        boolean secondary = verdict.outcome() == Outcome.INVALID && verdict.application().isEmpty();
+        summary.add(secondary ? Rank.OPTIONAL : Rank.IMPORTANT, "workload", workload(verdict));
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;
