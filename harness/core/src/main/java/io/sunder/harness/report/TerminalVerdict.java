@@ -68,7 +68,8 @@ public final class TerminalVerdict {
         verdict.application()
                 .ifPresent(application -> summary.addAll(Rank.ESSENTIAL, "note", application.notes(), MAX_UNCHECKED));
         // The cause of a broker's violation matters more than the number of operations.
-        boolean secondary = verdict.outcome() == Outcome.INVALID && verdict.application().isEmpty();
+        boolean secondary =
+                verdict.outcome() == Outcome.INVALID && verdict.application().isEmpty();
         summary.add(secondary ? Rank.OPTIONAL : Rank.IMPORTANT, "workload", workload(verdict));
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));

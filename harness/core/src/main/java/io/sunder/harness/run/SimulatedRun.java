@@ -14,6 +14,7 @@ import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.UncheckedRun;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.runtime.simulation.SimulatedApplication;
@@ -28,6 +29,7 @@ import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.workload.Workload;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,13 +114,24 @@ public final class SimulatedRun {
         console.progress("starting the simulation");
         WorkerMessage result = simulate(run, installation, request(run, written, classPaths, plugins), options);
         if (run.stop().isRequested()) {
-            throw new StoppedException("the simulation was stopped; the same seed repeats it");
+            throw stopped(run);
         }
         switch (result.kind()) {
             case FINISHED -> save(run, JsonMapper.shared().readValue(result.text(), SimulationTotals.class), builds);
             case REFUSED -> throw new ScenarioException("simulation", result.text());
             default -> throw new RunException(result.text());
         }
+    }
+
+    /** The worker was killed, so its files end with their last complete block. */
+    private static StoppedException stopped(RunContext run) {
+        String message = "the simulation was stopped; the same seed repeats it";
+        if (!Files.exists(run.directory().history())) {
+            return new StoppedException(message);
+        }
+        UncheckedRun unchecked = new UncheckedRun(run.directory(), () -> {});
+        unchecked.saveProvisionalVerdict();
+        return new StoppedException(message + "\n" + unchecked.describe());
     }
 
     private static WorkerRequest request(

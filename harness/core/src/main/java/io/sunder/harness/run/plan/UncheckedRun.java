@@ -16,7 +16,7 @@ public record UncheckedRun(RunDirectory directory, Runnable closeFiles) {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     /** Saves the verdict {@code unknown}, which the run replaces if it completes its check. */
-    void saveProvisionalVerdict() {
+    public void saveProvisionalVerdict() {
         try {
             RunDirectory.write(directory.verdict(), VerdictJson.provisional(describe()) + "\n");
         } catch (RunException e) {
@@ -37,7 +37,8 @@ public record UncheckedRun(RunDirectory directory, Runnable closeFiles) {
         System.err.println("sunder: " + describe());
     }
 
-    private String describe() {
+    /** Says that the run is unchecked, and which command checks it. */
+    public String describe() {
         return "the run was stopped before its history was checked; complete the check with: sunder check '"
                 + directory.history().toString().replace("'", "'\\''") + "'";
     }
