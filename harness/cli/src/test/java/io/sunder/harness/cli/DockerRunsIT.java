@@ -14,7 +14,6 @@ import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.run.RecordedTraces;
 import io.sunder.harness.runtime.container.DockerDaemon;
-import io.sunder.harness.runtime.container.Leftovers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -170,7 +169,7 @@ class DockerRunsIT {
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(outside)), 2000);
             await().atMost(1, MINUTES).until(() -> probe.knownBrokers().equals(Optional.of(Set.of(1))));
         } finally {
-            Leftovers.removeContainer(daemon, id);
+            daemon.remove(id);
         }
     }
 

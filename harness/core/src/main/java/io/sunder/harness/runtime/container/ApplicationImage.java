@@ -2,16 +2,9 @@ package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.Volume;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
-import io.sunder.harness.runtime.container.Leftovers.RunLabels;
-import io.sunder.harness.runtime.process.OrphanGuard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * The image of the user's application. Its containers use the host's network, where the links listen, and run as the
@@ -49,7 +41,6 @@ public final class ApplicationImage {
      */
     public static ApplicationImage find(String image, Path shared, ClusterProgress progress) {
         DockerDaemon daemon = connect();
-        Leftovers.remove(daemon).forEach(progress::step);
         Optional<String> failure =
                 daemon.hasImage(image) ? Optional.empty() : ImagePull.attempt(daemon, image, progress);
         if (failure.isPresent()) {
@@ -67,7 +58,7 @@ public final class ApplicationImage {
         } catch (ClusterException e) {
             throw new ClusterException(requirement + "\n        " + e.getMessage(), e);
         }
-        if (!daemon.publishedHost().isLoopback()) {
+        if (daemon.publishesOnAllAddresses()) {
             throw new ClusterException(requirement);
         }
         return daemon;
@@ -94,98 +85,48 @@ public final class ApplicationImage {
      */
     public RunningProgram start(String name, Optional<String> command, Map<String, String> environment, Path log) {
         String container = "sunder-" + UUID.randomUUID().toString().substring(0, 8) + "-" + name;
-        HostConfig host = HostConfig.newHostConfig()
-                .withNetworkMode("host")
-                .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "20m")))
-                .withBinds(new Bind(shared.toString(), new Volume(shared.toString())));
-        CreateContainerCmd create = daemon.client()
-                .createContainerCmd(image)
-                .withName(container)
-                .withLabels(RunLabels.of(container).asMap())
-                .withHostConfig(host)
-                .withUser(user)
-                .withStdinOpen(true)
-                .withEnv(environment.entrySet().stream()
-                        .map(variable -> variable.getKey() + "=" + variable.getValue())
-                        .toList());
-        command.ifPresent(text -> create.withEntrypoint("/bin/sh", "-c").withCmd(text));
-        ProgramContainer program = new ProgramContainer(name, container, log);
-        try {
-            daemon.call("create a container from image " + image, docker -> create);
-            daemon.call("start " + name + " from image " + image, docker -> docker.startContainerCmd(container));
-            program.log.follow();
-            return program;
-        } catch (RuntimeException e) {
-            program.remove();
-            throw e;
-        }
+        ShellContainer shell = new ShellContainer(daemon, image, container);
+        shell.addVolume(shared.toString(), shared.toString());
+        shell.withNetworkMode("host").start();
+        Consumer<CreateContainerCmd> settings = create -> {
+            create.withUser(user).withStdinOpen(true);
+            command.ifPresent(text -> create.withEntrypoint("/bin/sh", "-c").withCmd(text));
+        };
+        return new ProgramContainer(shell, ContainerProcess.startFromImage(
+                shell, image, settings, environment, ContainerProcess.Streams.appendingTo(log)));
     }
 
-    private final class ProgramContainer implements RunningProgram {
-        private final String name;
-        private final String container;
-        private final ContainerLog log;
-        private final ContainerPause pause;
-        private final OrphanGuard guard = OrphanGuard.start();
-
-        ProgramContainer(String name, String container, Path logFile) {
-            this.name = name;
-            this.container = container;
-            this.log = new ContainerLog(daemon, container, logFile);
-            this.pause = new ContainerPause(daemon, container, name);
-            // Without the docker program, the next run removes the container of a killed harness.
-            guard.alsoRun("docker rm --force --volumes " + container);
-        }
-
+    private record ProgramContainer(ShellContainer container, ContainerProcess process) implements RunningProgram {
         @Override
         public OptionalInt exitStatus() {
-            ContainerState state = daemon.inspect(container).getState();
-            return Boolean.TRUE.equals(state.getRunning()) || Boolean.TRUE.equals(state.getPaused())
-                    ? OptionalInt.empty()
-                    : OptionalInt.of(Math.toIntExact(Objects.requireNonNullElse(state.getExitCodeLong(), -1L)));
+            return process.exitStatus();
         }
 
         @Override
         public Set<Long> processes() {
-            return Optional.ofNullable(daemon.inspect(container).getState().getPidLong())
-                    .flatMap(ProcessHandle::of)
-                    .stream()
-                    .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
-                    .map(ProcessHandle::pid)
-                    .collect(Collectors.toSet());
+            return Set.of();
         }
 
         @Override
         public void terminate() {
-            daemon.change(
-                    "stop " + name, daemon.client().killContainerCmd(container).withSignal("TERM"));
+            process.terminate();
         }
 
         @Override
         public void pause() {
-            pause.begin();
+            container.suspend();
         }
 
         @Override
         public void resume() {
-            pause.end();
+            container.signal("CONT");
         }
 
         @Override
         public void kill() {
-            try {
-                daemon.change("kill " + name, daemon.client().killContainerCmd(container));
-                log.awaitEnd();
-            } finally {
-                remove();
-            }
-        }
-
-        private void remove() {
-            try {
-                Leftovers.removeContainer(daemon, container);
-            } finally {
-                guard.close();
+            try (container) {
+                container.signal("KILL");
+                process.awaitOutput();
             }
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Year;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,25 +23,30 @@ final class ContainerClock {
     private static final Duration PROBE_SKEW = Duration.ofDays(3 * 366);
 
     /** Makes the JVM print its time, in brackets and starting with the year, without running a class. */
-    private static final List<String> PROBE = List.of("java", "-Xlog:gc:stdout:utctime", "-version");
+    private static final String PROBE = "java -Xlog:gc:stdout:utctime -version";
 
     private ContainerClock() {}
 
-    /** Returns the content of the library, or throws {@link ClusterException} if it is not installed. */
-    static byte[] library() {
+    /** Returns the files of the node's directory, or throws {@link ClusterException} if the library is not installed. */
+    static Map<String, byte[]> files(Duration skew) {
         Path library = NodeClock.findLibrary();
-        return ClusterException.wrapIo(library + " cannot be read", () -> Files.readAllBytes(library));
+        return Map.of(
+                LIBRARY,
+                ClusterException.wrapIo(library + " cannot be read", () -> Files.readAllBytes(library)),
+                NodeClock.OFFSET_FILE,
+                NodeClock.setting(skew).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Starts an image's Java with a skewed clock. Returns its first line of output unless it reports the skewed time. */
     static Optional<String> problemOf(DockerDaemon daemon, String image) {
-        Map<String, byte[]> files = Map.of(
-                LIBRARY,
-                library(),
-                NodeClock.OFFSET_FILE,
-                NodeClock.setting(PROBE_SKEW).getBytes(StandardCharsets.UTF_8));
-        String output = new ProbeContainer(daemon, image)
-                .run(PROBE, CLOCK.environment(), container -> container.put(ContainerSetup.HOME, files));
+        String output;
+        try (ShellContainer probe = new ShellContainer(daemon, image, RunContainer.newName())) {
+            probe.withNetworkMode("none").start();
+            probe.files().put(ContainerSetup.HOME, files(PROBE_SKEW));
+            List<String> export = new ArrayList<>(List.of("export"));
+            CLOCK.environment().forEach((name, value) -> export.add(name + "=" + value));
+            output = probe.run(ShellContainer.quoted(export) + "; " + PROBE).text();
+        }
         int nextYear = Year.now(ZoneOffset.UTC).getValue() + 1;
         boolean skewed = output.lines()
                 .filter(line -> line.matches("\\[\\d{4}-.*"))

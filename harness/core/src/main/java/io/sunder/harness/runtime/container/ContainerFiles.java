@@ -18,8 +18,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Copies files into and out of a container, which need not be running. */
-record ContainerFiles(DockerDaemon daemon, String container) {
+/** Copies files into and out of a container, through the engine's API. */
+public record ContainerFiles(DockerDaemon daemon, String container) {
     private static final int BLOCK_BYTES = 64 * 1024;
 
     /**

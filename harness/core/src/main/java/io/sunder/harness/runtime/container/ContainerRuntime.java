@@ -81,11 +81,12 @@ public final class ContainerRuntime implements ClusterRuntime {
         ImageRequest needed = new ImageRequest(
                 spec.target(), spec.faultSupport(), request.engine().inContainers(), request.images());
         DockerDaemon daemon = DockerDaemon.connect();
+        daemon.requireConsentToPublish(System.getenv());
         Images images = finder.apply(daemon).find(needed, console::note);
         console.print("runtime   docker: " + daemon.version() + ", " + images.describe() + reason);
-        if (!daemon.publishedHost().isLoopback()) {
+        if (daemon.publishesOnAllAddresses()) {
             console.note("the ports of the brokers and the link engines are open on all addresses of "
-                    + daemon.publishedHost().name());
+                    + daemon.host());
         }
         return new Plan(daemon, images);
     }

@@ -1,10 +1,5 @@
 package io.sunder.harness.runtime.container;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
-import com.github.dockerjava.api.model.Volume;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.JvmTarget.Server;
 import io.sunder.harness.broker.KafkaConfiguration;
@@ -14,7 +9,6 @@ import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.Credentials;
-import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.cluster.RemoteStore;
@@ -28,12 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Creates a node's containers: the initial one, and replacements after a change of target or data. All have the same
- * name, address and files.
+ * Creates a node's container, and the files and programs in it. The container has the image of the link engines, which
+ * is normally that of the nodes. A program of another image, as after an upgrade, finds the files in a volume.
  */
 final class ContainerSetup {
     /** The node's directory inside the container. */
@@ -50,22 +43,19 @@ final class ContainerSetup {
     /** The jar of the remote store. The JVM ignores this entry of the class path if the file does not exist. */
     private static final String PLUGIN = "plugin.jar";
 
-    private final RunNetwork network;
+    private static final String SCRIPT = "start.sh";
+
+    private final String cluster;
     private final Images images;
     private final ContainerAddresses addresses;
     private final Node node;
-    private final Optional<ContainerDisk> disk;
     private final ClusterSpec spec;
-    private final Map<String, String> environment = new TreeMap<>();
+    private final ShellContainer container;
+    private final Optional<ContainerDisk> disk;
     private final Optional<NodeRecipe> recipe;
-    /** The contents of the node's directory by file name. A name that ends in a slash is an empty directory. */
-    private final Map<String, byte[]> contents = new ConcurrentHashMap<>();
+    private final Map<String, String> environment = new TreeMap<>();
 
-    /**
-     * Writes the node's files to the run directory for reference, and keeps them for each container.
-     *
-     * @param disk holds the data if present; otherwise the data is stored in the container
-     */
+    /** Starts the container, and writes the node's files to it and, for reference, to the run directory. */
     ContainerSetup(
             RunNetwork network,
             Images images,
@@ -73,48 +63,61 @@ final class ContainerSetup {
             Node node,
             ClusterSpec spec,
             Credentials credentials,
-            NodeFiles files,
-            Optional<ContainerDisk> disk) {
-        this.network = network;
+            NodeFiles files) {
+        this.cluster = network.name();
         this.images = images;
         this.addresses = addresses;
         this.node = node;
-        this.disk = disk;
         this.spec = spec;
-        this.recipe = addresses.recipe(node, spec, DATA, network.name());
+        this.recipe = addresses.recipe(node, spec, DATA, cluster);
+        this.container = network.container(images.engine(), node.name(), addresses.bindAddress(node));
+        this.disk = ContainerDisk.create(network, container, node, spec.faultSupport());
         environment.putAll(credentials.nodeEnvironment());
-        Map<String, String> texts = new TreeMap<>();
-        spec.target().jvm().ifPresent(target -> texts.putAll(prepareJvm(target, spec)));
-        recipe.ifPresent(launch -> {
-            texts.putAll(launch.files());
-            environment.putAll(launch.environment());
+        recipe.ifPresent(launch -> environment.putAll(launch.environment()));
+        startContainer(network);
+        writeFiles(files);
+        install(spec.target());
+    }
+
+    private void startContainer(RunNetwork network) {
+        addresses.hosts(node).forEach(container::withExtraHost);
+        if (!spec.targets().stream().allMatch(this::isInOwnImage)) {
+            container.addVolume(network.volume(node.name(), Map.of()), HOME);
+        }
+        if (hasRemoteStore()) {
+            container.addVolume(network.volume("remote-store", Map.of()), REMOTE_STORE);
+        }
+        container.withWorkingDirectory(HOME)
+                .withCreateContainerCmdModifier(command -> command.withHostName(node.name()))
+                .start();
+    }
+
+    private void writeFiles(NodeFiles files) {
+        Map<String, String> texts = new TreeMap<>(recipe.map(NodeRecipe::files).orElse(Map.of()));
+        Map<String, byte[]> contents = new TreeMap<>(Map.of("data/", new byte[0]));
+        spec.target().jvm().ifPresent(target -> {
+            boolean adjustableClock = spec.faultSupport().adjustableClocks();
+            NodeLayout layout = addresses.layout(node, DATA);
+            List<String> format = spec.formatArguments(target, layout, cluster);
+            texts.putAll(target.files(layout, RemoteStore.propertiesOf(spec, node, REMOTE_STORE, HOME)));
+            texts.put(SCRIPT, script(target, layout, format, spec.jvmOptions(), adjustableClock));
+            contents.put(LAUNCHER, NodeJar.content());
+            if (adjustableClock) {
+                contents.putAll(ContainerClock.files(Duration.ZERO));
+                environment.putAll(ContainerClock.CLOCK.environment());
+            }
         });
         files.write(texts, addresses.hosts(node));
         texts.forEach((name, text) -> contents.put(name, text.getBytes(StandardCharsets.UTF_8)));
-        contents.put("data/", new byte[0]);
+        container.files().put(HOME, contents);
     }
 
-    /** Prepares a JVM node, and returns the text files that are also written to the run directory. */
-    private Map<String, String> prepareJvm(JvmTarget target, ClusterSpec spec) {
-        boolean adjustableClock = spec.faultSupport().adjustableClocks();
-        contents.put(LAUNCHER, NodeJar.content());
-        if (adjustableClock) {
-            contents.put(ContainerClock.LIBRARY, ContainerClock.library());
-            setClock(Duration.ZERO);
-            environment.putAll(ContainerClock.CLOCK.environment());
-        }
-        NodeLayout layout = addresses.layout(node, DATA);
-        Map<String, String> texts =
-                new TreeMap<>(target.files(layout, RemoteStore.propertiesOf(spec, node, REMOTE_STORE, HOME)));
-        texts.put(
-                "start.sh",
-                script(
-                        target,
-                        layout,
-                        spec.formatArguments(target, layout, network.name()),
-                        spec.jvmOptions(),
-                        adjustableClock));
-        return texts;
+    ShellContainer container() {
+        return container;
+    }
+
+    Optional<ContainerDisk> disk() {
+        return disk;
     }
 
     Optional<NodeRecipe> recipe() {
@@ -123,7 +126,7 @@ final class ContainerSetup {
 
     /**
      * Returns the container's start script, which formats the data directory if necessary and runs the server. It
-     * bypasses the image's own scripts, so that every image with jars in the usual location behaves the same.
+     * bypasses the image's own scripts, so that all images behave the same. Its argument is the directory of the jars.
      *
      * @param adjustableClock whether the node has an adjustable clock, which it must report
      */
@@ -149,87 +152,49 @@ final class ContainerSetup {
                 exec java $shared %2$s -cp %3$s%4$s/%5$s:%4$s/%7$s %6$s
                 """.formatted(
                         ImageBuilder.CLASS_DATA,
-                        quoted(options),
-                        ImageBuilder.jarsIn(target.image().jars()),
+                        ShellContainer.quoted(options),
+                        ImageBuilder.jarsIn("\"$1\""),
                         HOME,
                         LAUNCHER,
-                        quoted(arguments),
+                        ShellContainer.quoted(arguments),
                         PLUGIN);
     }
 
-    private static String quoted(List<String> arguments) {
-        return arguments.stream()
-                .map(argument -> argument.matches("[A-Za-z0-9_./:=,@%+-]+")
-                        ? argument
-                        : "'" + argument.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
-    }
-
-    /** Sets the clock offset for future containers, and returns the file to write to the current one. */
-    Map<String, byte[]> setClock(Duration skew) {
-        return setFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
-    }
-
-    /** Adds a file to the directory of future containers, and returns it for the current one. */
-    Map<String, byte[]> setFile(String name, String text) {
-        byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        contents.put(name, content);
-        return Map.of(name, content);
-    }
-
-    /** Returns whether the containers mount the {@link #remoteStoreVolume}. */
+    /** Returns whether the container mounts the volume that the brokers of a run share. */
     boolean hasRemoteStore() {
         return node.isBroker() && spec.target().jvm().isPresent() && RemoteStore.isUsed(spec.properties());
     }
 
-    /** Returns the name of the volume that the brokers of a run share. */
-    static String remoteStoreVolume(RunNetwork network) {
-        return network.name() + "-remote-store";
+    /** Copies the jars that the image of a target lacks into the container. */
+    void install(Target program) {
+        program.jvm().ifPresent(jvm -> {
+            RemoteStore.jars(spec, jvm, CacheDirectory.find(), ClusterProgress.silent())
+                    .forEach(jar -> container.files().putPrograms(HOME, Map.of(PLUGIN, jar)));
+            if (!images.nodeJars().isEmpty()) {
+                Map<String, Path> jars = images.nodeJars().stream()
+                        .collect(Collectors.toMap(jar -> jar.getFileName().toString(), jar -> jar));
+                container.files().putPrograms(images.jars(jvm), jars);
+            }
+        });
     }
 
-    /** Returns the container name. */
-    String name() {
-        return network.name() + "-" + node.name();
+    /** Starts the program of a target that is installed, and appends its output to a file. */
+    ContainerProcess launch(Target program, Path log) {
+        List<String> command = recipe.map(NodeRecipe::commandInImage)
+                .orElseGet(() -> List.of("/bin/sh", HOME + "/" + SCRIPT, images.jars(program.jvm().orElseThrow())));
+        ContainerProcess.Streams streams = ContainerProcess.Streams.appendingTo(log);
+        if (isInOwnImage(program)) {
+            return ContainerProcess.start(container, command, environment, streams);
+        }
+        return ContainerProcess.startFromImage(
+                container,
+                recipe.flatMap(NodeRecipe::image).orElseGet(() -> images.nodes(program)),
+                create -> create.withEntrypoint(command).withUser("0:0").withWorkingDir(HOME),
+                environment,
+                streams);
     }
 
-    /** Creates a container without starting it, and returns its id. */
-    String create(Target program) {
-        DockerDaemon daemon = network.daemon();
-        HostConfig host = HostConfig.newHostConfig()
-                .withNetworkMode(network.id())
-                .withExtraHosts(addresses.hosts(node).entrySet().stream()
-                        .map(entry -> entry.getKey() + ":" + entry.getValue())
-                        .toArray(String[]::new))
-                .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
-        List<Bind> binds = new ArrayList<>();
-        disk.ifPresent(each -> binds.add(each.bind()));
-        if (hasRemoteStore()) {
-            binds.add(new Bind(remoteStoreVolume(network), new Volume(REMOTE_STORE)));
-        }
-        host.withBinds(binds);
-        String image = recipe.flatMap(NodeRecipe::image).orElseGet(() -> images.nodes(program));
-        CreateContainerCmd command = network.containerCommand(image, name(), host)
-                .withHostName(node.name())
-                .withUser("0:0")
-                .withIpv4Address(addresses.bindAddress(node).getHostAddress())
-                .withWorkingDir(HOME)
-                .withEntrypoint(recipe.map(NodeRecipe::commandInImage).orElse(List.of("/bin/sh", HOME + "/start.sh")))
-                .withEnv(environment.entrySet().stream()
-                        .map(entry -> entry.getKey() + "=" + entry.getValue())
-                        .toList());
-        String id = daemon.call("create the container of " + node + " from image " + image, docker -> command)
-                .getId();
-        ContainerFiles files = new ContainerFiles(daemon, id);
-        files.put(HOME, contents);
-        program.jvm().stream()
-                .flatMap(jvm -> RemoteStore.jars(spec, jvm, CacheDirectory.find(), ClusterProgress.silent()).stream())
-                .forEach(jar -> files.putPrograms(HOME, Map.of(PLUGIN, jar)));
-        if (!images.nodeJars().isEmpty()) {
-            files.putPrograms(
-                    program.jvm().orElseThrow().image().jars(),
-                    images.nodeJars().stream()
-                            .collect(Collectors.toMap(jar -> jar.getFileName().toString(), jar -> jar)));
-        }
-        return id;
+    private boolean isInOwnImage(Target program) {
+        return recipe.isEmpty() && images.nodes(program).equals(images.engine());
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.harness.runtime.container;
 
-import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.cluster.Addresses;
@@ -10,27 +9,25 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.proxy.EngineAddress;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A cluster in containers. Its network and engines start at creation, because links must listen before nodes start. If
- * the JVM is killed, the next run removes the leftovers.
+ * A cluster in containers. Its network and engines start at creation, because links must listen before nodes start.
  */
 public final class DockerCluster extends BrokerCluster {
     private final RunNetwork network;
@@ -71,93 +68,66 @@ public final class DockerCluster extends BrokerCluster {
             ClusterProgress progress) {
         spec.target().requireControllers(spec.controllers());
         Path directory = runDirectory.toAbsolutePath().normalize();
-        Leftovers.remove(daemon).forEach(progress::step);
-        String name = nameOf(directory);
+        progress.step("starting link engines in containers");
+        RunNetwork network = RunNetwork.create(daemon);
         try {
-            progress.step("starting link engines in containers");
-            RunNetwork network = RunNetwork.create(daemon, name);
-            Map<String, EngineContainer> engines = new LinkedHashMap<>();
+            Map<String, EngineContainer> engines = new ConcurrentHashMap<>();
+            Supplier<EngineContainer> clients = () -> Objects.requireNonNull(engines.get(Addresses.CLIENT));
             ContainerAddresses addresses = new ContainerAddresses(
-                    network.subnet(),
-                    spec.topology(),
-                    port -> Objects.requireNonNull(engines.get(Addresses.CLIENT))
-                            .hostAddress(port));
+                    network.subnet(), spec.topology(), port -> clients.get().container().hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
             Optional<RealToxiproxy> toxiproxy =
-                    images.toxiproxy().map(image -> startToxiproxy(network, image, addresses.toxiproxy()));
+                    images.toxiproxy().map(image -> clients.get().startToxiproxy(network, image, addresses.toxiproxy()));
             progress.step("creating the nodes' containers");
-            if (RemoteStore.isUsed(spec.properties())) {
-                String volume = ContainerSetup.remoteStoreVolume(network);
-                daemon.call(
-                        "create volume " + volume,
-                        docker -> docker.createVolumeCmd().withName(volume).withLabels(network.labels()));
-            }
             Credentials credentials = Credentials.generate(spec.security(), addresses);
             List<NodeContainer> containers = new ArrayList<>();
             for (Node node : spec.topology().hosts()) {
                 NodeFiles files = NodeFiles.of(directory, node);
-                Optional<ContainerDisk> disk = ContainerDisk.create(network, images, node, spec.faultSupport());
-                ContainerSetup setup =
-                        new ContainerSetup(network, images, addresses, node, spec, credentials, files, disk);
-                containers.add(new NodeContainer(daemon, node, files, spec, setup, disk));
+                ContainerSetup setup = new ContainerSetup(network, images, addresses, node, spec, credentials, files);
+                containers.add(new NodeContainer(node, files, spec, setup));
             }
+            engines.values().forEach(EngineContainer::awaitReady);
+            addDirectRoutes(clients.get(), addresses);
             return new DockerCluster(spec, addresses, credentials, network, engines, toxiproxy, containers);
         } catch (RuntimeException e) {
-            try {
-                // Removing by label also finds resources whose creation failed halfway.
-                Leftovers.removeRun(daemon, name);
-            } catch (ClusterException cleanupFailure) {
-                e.addSuppressed(cleanupFailure);
+            try (network) {
+                throw e;
             }
-            throw e;
         }
     }
 
-    /** Returns a name that is unique on the daemon, derived from the run directory, the pid and the time. */
-    private static String nameOf(Path runDirectory) {
-        String id = KafkaConfiguration.id(
-                runDirectory + "/" + ProcessHandle.current().pid() + "/" + System.nanoTime());
-        return "sunder-"
-                + id.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").substring(0, 12);
-    }
-
-    /** Starts one engine for each node's outgoing links and one for the client links, keyed by link source. */
+    /** Starts one engine for the client links and one for each node's outgoing links, keyed by link source. */
     private static void startEngines(
             RunNetwork network,
             ContainerAddresses addresses,
             Images images,
             long seed,
             Map<String, EngineContainer> engines) {
+        List<Integer> published = new ArrayList<>();
+        addresses.brokers().forEach(broker -> published.add(addresses.port(broker, Purpose.CLIENT)));
+        observed(addresses).forEach(node -> published.add(addresses.port(node, Purpose.DIRECT)));
+        ShellContainer clients = network.container(images.engine(), "links-" + Addresses.CLIENT, addresses.clientEngine());
+        engines.put(Addresses.CLIENT, new EngineContainer(clients, published, seed));
         for (Node node : addresses.nodes()) {
             String from = Integer.toString(node.id());
             if (addresses.links().stream().anyMatch(link -> link.id().from().equals(from))) {
-                long engineSeed = new SplittableRandom(seed).nextLong() + node.id();
-                InetAddress address = addresses.engine(node);
-                engines.put(from, EngineContainer.start(network, images, node.name(), address, List.of(), engineSeed));
+                ShellContainer own = network.container(images.engine(), "links-" + node.name(), addresses.engine(node));
+                engines.put(from, new EngineContainer(own, List.of(), new SplittableRandom(seed).nextLong() + node.id()));
             }
-        }
-        List<Integer> published = new ArrayList<>();
-        List<Node> observed = new ArrayList<>(addresses.brokers());
-        observed.addAll(addresses.controllers());
-        addresses.brokers().forEach(broker -> published.add(addresses.port(broker, Purpose.CLIENT)));
-        observed.forEach(node -> published.add(addresses.port(node, Purpose.DIRECT)));
-        EngineContainer clients =
-                EngineContainer.start(network, images, Addresses.CLIENT, addresses.clientEngine(), published, seed);
-        engines.put(Addresses.CLIENT, clients);
-        engines.values().forEach(EngineContainer::awaitReady);
-        for (Node node : observed) {
-            int port = addresses.port(node, Purpose.DIRECT);
-            clients.passThrough(
-                    "direct-to-" + node.id(),
-                    new InetSocketAddress(addresses.clientEngine(), port),
-                    addresses.observerAddress(node));
         }
     }
 
-    private static RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
-        EngineContainer container = EngineContainer.startToxiproxy(network, image, address);
-        container.awaitReady();
-        return new RealToxiproxy(container.api().socket(), address, "");
+    private static List<Node> observed(ContainerAddresses addresses) {
+        return Stream.concat(addresses.brokers().stream(), addresses.controllers().stream()).toList();
+    }
+
+    private static void addDirectRoutes(EngineContainer clients, ContainerAddresses addresses) {
+        for (Node node : observed(addresses)) {
+            clients.passThrough(
+                    "direct-to-" + node.id(),
+                    new InetSocketAddress(addresses.clientEngine(), addresses.port(node, Purpose.DIRECT)),
+                    addresses.observerAddress(node));
+        }
     }
 
     /** Returns the name prefix of the run's network and containers, such as {@code sunder-4f3k2x}. */
@@ -181,7 +151,7 @@ public final class DockerCluster extends BrokerCluster {
     @Override
     protected void requireLinks() {}
 
-    /** Skips paused containers, which cannot run commands and open no connections. */
+    /** Skips paused nodes, which open no connections. */
     @Override
     protected List<MeshCheck.NodeConnections> connections() {
         return containers.stream()
@@ -195,7 +165,7 @@ public final class DockerCluster extends BrokerCluster {
         try {
             containers.get(0).saveRemoteStore();
         } finally {
-            Leftovers.removeRun(network.daemon(), network.name());
+            network.close();
         }
     }
 }

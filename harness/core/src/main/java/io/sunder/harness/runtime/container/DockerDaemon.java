@@ -1,37 +1,35 @@
 package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.command.AsyncDockerCmd;
-import com.github.dockerjava.api.command.ExecCreateCmdResponse;
-import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.command.AttachContainerCmd;
 import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Version;
 import com.github.dockerjava.api.model.VersionComponent;
-import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.io.files.ClusterException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
@@ -45,47 +43,77 @@ public final class DockerDaemon {
     /** Docker 20.10. Older versions lack features that the harness needs, and are no longer maintained. */
     private static final int MIN_API_MINOR = 41;
 
-    private static final int COMMAND_TIMEOUT_SECONDS = 20;
+    /** The environment variable with which the user tells Testcontainers the host of mapped ports. */
+    static final String HOST_OVERRIDE = "TESTCONTAINERS_HOST_OVERRIDE";
+
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final String ALL_ADDRESSES = "0.0.0.0";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final long LOW_SPACE_BYTES = 1L << 30;
     private static final Path DEFAULT_SOCKET = Path.of("/var/run/docker.sock");
 
     private final DockerClient client;
     private final String version;
-
-    private final PublishedHost publishedHost;
+    private final String host;
+    private final String bindAddress;
     private final long lowSpaceBytes;
 
-    /** Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free. */
-    DockerDaemon(DockerClient client, String version, PublishedHost publishedHost, long lowSpaceBytes) {
+    /**
+     * Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free.
+     *
+     * @param host the host of mapped ports, according to Testcontainers
+     */
+    DockerDaemon(DockerClient client, String version, String host, long lowSpaceBytes) {
         this.client = client;
         this.version = version;
-        this.publishedHost = publishedHost;
         this.lowSpaceBytes = lowSpaceBytes;
+        this.host = host.matches("localhost|127(\\.\\d+){3}|\\[?::1]?") ? LOOPBACK : host;
+        this.bindAddress = this.host.equals(LOOPBACK) || isGateway(host) ? this.host : ALL_ADDRESSES;
     }
 
     /** Connects to a daemon. Throws {@link ClusterException} if it does not respond, denies access, or is too old. */
     public static DockerDaemon connect() {
-        requireSocket();
+        DockerClientFactory factory = DockerClientFactory.instance();
+        TransportConfig transport = locate(factory);
+        requireConfiguredHost(transport.getDockerHost());
+        DockerClient client;
         try {
-            List<DockerClientProviderStrategy> strategies = new ArrayList<>();
-            ServiceLoader.load(DockerClientProviderStrategy.class).forEach(strategies::add);
-            DockerClientProviderStrategy strategy = DockerClientProviderStrategy.getFirstValidStrategy(strategies);
-            TransportConfig transport = strategy.getTransportConfig();
-            requireConfiguredHost(transport.getDockerHost());
-            DockerClient client = strategy.getDockerClient();
-            Version version = client.versionCmd().exec();
-            String api = String.valueOf(version.getApiVersion());
-            requireApi(api, String.valueOf(version.getVersion()));
-            boolean tls = "1".equals(System.getenv("DOCKER_TLS_VERIFY"))
-                    || transport.getDockerHost().getScheme().equals("https");
-            PublishedHost host = PublishedHost.of(transport.getDockerHost(), tls, System.getenv());
-            return new DockerDaemon(client, describe(version), host, LOW_SPACE_BYTES);
-        } catch (IllegalStateException | DockerException e) {
+            client = factory.client();
+        } catch (RuntimeException e) {
             throw new ClusterException(
-                    "no Docker daemon responds (" + e.getMessage() + "); start one, set DOCKER_HOST, or run"
-                            + " with --runtime process",
+                    "Testcontainers cannot be initialized: " + e.getMessage()
+                            + "; Sunder does not need Ryuk, so TESTCONTAINERS_RYUK_DISABLED=true may help",
                     e);
         }
+        Version version = client.versionCmd().exec();
+        requireApi(String.valueOf(version.getApiVersion()), String.valueOf(version.getVersion()));
+        return new DockerDaemon(client, describe(version), factory.dockerHostIpAddress(), LOW_SPACE_BYTES);
+    }
+
+    private static TransportConfig locate(DockerClientFactory factory) {
+        try {
+            return factory.getTransportConfig();
+        } catch (IllegalStateException | DockerException e) {
+            requireSocket();
+            throw new ClusterException("no Docker daemon responds; start one, or set DOCKER_HOST", e);
+        }
+    }
+
+    /**
+     * A harness in a container reaches mapped ports at the gateway of the default network. Desktop and rootless engines
+     * bind ports outside their own network, where that address does not exist.
+     */
+    private boolean isGateway(String address) {
+        Info info = call("describe itself", DockerClient::infoCmd);
+        if (String.valueOf(info.getOperatingSystem()).contains("Desktop")
+                || String.valueOf(info.getSecurityOptions()).contains("name=rootless")) {
+            return false;
+        }
+        return callIfExists("inspect its default network", docker -> docker.inspectNetworkCmd().withNetworkId("bridge"))
+                .stream()
+                .flatMap(bridge -> bridge.getIpam().getConfig().stream())
+                .anyMatch(config -> address.equals(config.getGateway()));
     }
 
     private static String describe(Version version) {
@@ -94,7 +122,7 @@ public final class DockerDaemon {
         return (podman ? "Podman " : "Docker ") + version.getVersion() + " (API " + version.getApiVersion() + ")";
     }
 
-    /** Detects a missing or inaccessible socket before contacting the daemon. */
+    /** Explains a failure to connect if the socket is missing or inaccessible. */
     private static void requireSocket() {
         String host = System.getenv().getOrDefault("DOCKER_HOST", "");
         Predicate<Path> mayOpen = path -> Files.isReadable(path) && Files.isWritable(path);
@@ -109,12 +137,11 @@ public final class DockerDaemon {
     static void requireSocket(Path socket, Predicate<Path> mayOpen) {
         if (!Files.exists(socket)) {
             throw new ClusterException("no Docker daemon: DOCKER_HOST names " + socket
-                    + ", which does not exist; start the daemon, or run with --runtime process");
+                    + ", which does not exist; start the daemon");
         }
         if (!mayOpen.test(socket)) {
             throw new ClusterException("no permission to use Docker: " + socket + " cannot be opened by "
-                    + System.getProperty("user.name") + "; add this user to the group docker and log in again, or run"
-                    + " with --runtime process");
+                    + System.getProperty("user.name") + "; add this user to the group docker and log in again");
         }
     }
 
@@ -126,7 +153,7 @@ public final class DockerDaemon {
                 && settings.getUserProperty("tc.host", "").isEmpty();
         if (environmentDecides && !configured.isEmpty() && !found.equals(URI.create(configured))) {
             throw new ClusterException("no Docker daemon responds at DOCKER_HOST=" + configured + " (one does at "
-                    + found + "); start that one, unset DOCKER_HOST, or run with --runtime process");
+                    + found + "); start that one, or unset DOCKER_HOST");
         }
     }
 
@@ -136,7 +163,7 @@ public final class DockerDaemon {
         int major = wellFormed ? Integer.parseInt(parts[0]) : 0;
         if (!wellFormed || major < 1 || (major == 1 && Integer.parseInt(parts[1]) < MIN_API_MINOR)) {
             throw new ClusterException("Docker " + version + " with API " + api + " is too old: 20.10 (API 1."
-                    + MIN_API_MINOR + ") or newer is needed; update it, or run with --runtime process");
+                    + MIN_API_MINOR + ") or newer is needed; update it");
         }
     }
 
@@ -150,8 +177,32 @@ public final class DockerDaemon {
     }
 
     /** Returns the host on which the harness reaches the ports of containers. */
-    public PublishedHost publishedHost() {
-        return publishedHost;
+    public String host() {
+        return host;
+    }
+
+    /** Returns the address on which ports are published. Anyone who can reach Toxiproxy can control it. */
+    String bindAddress() {
+        return bindAddress;
+    }
+
+    /** Returns whether other machines can reach the published ports, which a remote engine requires. */
+    boolean publishesOnAllAddresses() {
+        return bindAddress.equals(ALL_ADDRESSES);
+    }
+
+    /**
+     * Throws {@link ClusterException} if open ports would expose a remote host that TLS otherwise protects, unless the
+     * user has named it. A daemon without TLS already grants more to anyone who can reach it.
+     */
+    void requireConsentToPublish(Map<String, String> environment) {
+        boolean tls = "1".equals(environment.get("DOCKER_TLS_VERIFY"))
+                || environment.getOrDefault("DOCKER_HOST", "").startsWith("https:");
+        if (tls && publishesOnAllAddresses() && environment.getOrDefault(HOST_OVERRIDE, "").isEmpty()) {
+            throw new ClusterException("the Docker daemon is on " + host
+                    + ", where a run must open ports without authentication on all addresses; if you trust that"
+                    + " network, set " + HOST_OVERRIDE + "=" + host);
+        }
     }
 
     /** Returns whether the daemon has an image. */
@@ -160,8 +211,18 @@ public final class DockerDaemon {
                 .isPresent();
     }
 
-    InspectContainerResponse inspect(String container) {
-        return call("inspect container " + container, docker -> docker.inspectContainerCmd(container));
+    boolean hasContainer(String container) {
+        return callIfExists("inspect container " + container, docker -> docker.inspectContainerCmd(container))
+                .isPresent();
+    }
+
+    /** Kills a container if it exists, and waits until it is removed, which the engine may already be doing. */
+    public void remove(String container) {
+        String action = "remove container " + container;
+        change(action, client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true));
+        if (!Deadline.after(TIMEOUT).await(() -> !hasContainer(container), POLL_INTERVAL, "trying to " + action)) {
+            throw new ClusterException("Docker did not " + action + " within " + TIMEOUT.toSeconds() + " s");
+        }
     }
 
     /**
@@ -173,7 +234,7 @@ public final class DockerDaemon {
     public <T> T call(String action, Function<DockerClient, SyncDockerCmd<T>> request) {
         try {
             return request.apply(client).exec();
-        } catch (DockerException e) {
+        } catch (RuntimeException e) {
             throw failure(action, e);
         }
     }
@@ -184,7 +245,7 @@ public final class DockerDaemon {
             return Optional.ofNullable(request.apply(client).exec());
         } catch (NotFoundException e) {
             return Optional.empty();
-        } catch (DockerException e) {
+        } catch (RuntimeException e) {
             throw failure(action, e);
         }
     }
@@ -193,53 +254,35 @@ public final class DockerDaemon {
     void change(String action, SyncDockerCmd<Void> request) {
         try {
             request.exec();
-        } catch (NotModifiedException | ConflictException e) {
-            LOG.info("{} had no effect: {}", action, e.getMessage());
-        } catch (DockerException e) {
+        } catch (NotFoundException | ConflictException e) {
+            LOG.debug("{} had no effect: {}", action, e.getMessage());
+        } catch (RuntimeException e) {
             throw failure(action, e);
         }
     }
 
-    /** Runs a command in a running container as the container's user, and returns its combined output. */
-    CommandOutput run(String container, String action, List<String> command) {
-        ExecCreateCmdResponse exec = call(
-                action,
-                docker -> docker.execCreateCmd(container)
-                        .withAttachStdout(true)
-                        .withAttachStderr(true)
-                        .withCmd(command.toArray(String[]::new)));
-        String text = read(action, client.execStartCmd(exec.getId()));
-        Long code = call(action, docker -> docker.inspectExecCmd(exec.getId())).getExitCodeLong();
-        return new CommandOutput(code == null ? -1 : code.intValue(), text);
+    /** Returns a request for the output of a container from now on. */
+    AttachContainerCmd attach(String container) {
+        return client.attachContainerCmd(container).withStdOut(true).withStdErr(true).withFollowStream(true);
     }
 
-    /** Waits until a container has exited, and returns its combined output. */
-    String outputOf(String container) {
-        return read(
-                "read the output of container " + container,
-                client.logContainerCmd(container)
-                        .withStdOut(true)
-                        .withStdErr(true)
-                        .withFollowStream(true));
-    }
-
-    private String read(String action, AsyncDockerCmd<?, Frame> request) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+    /** Sends a request whose response is a stream, and returns once the daemon has accepted it. */
+    <T> void open(String action, AsyncDockerCmd<?, T> request, ResultCallback.Adapter<T> receiver) {
+        request.exec(receiver);
         try {
-            if (!request.exec(new ContainerLog.OutputCopy(out))
-                    .awaitCompletion(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ClusterException("Docker did not " + action + " within " + COMMAND_TIMEOUT_SECONDS + " s");
+            if (!receiver.awaitStarted(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                receiver.awaitCompletion(0, TimeUnit.SECONDS); // throws the daemon's error, if there was one
+                throw new TimeoutException("there is no response");
             }
-        } catch (DockerException e) {
+        } catch (RuntimeException | TimeoutException e) {
             throw failure(action, e);
         } catch (InterruptedException e) {
             throw ClusterException.interrupted("trying to " + action, e);
         }
-        return out.toString(StandardCharsets.UTF_8).strip();
     }
 
     /** Converts a daemon error to a readable exception, with a hint if the daemon's disk is nearly full. */
-    public ClusterException failure(String action, DockerException e) {
+    public ClusterException failure(String action, Throwable e) {
         return new ClusterException(
                 "Docker cannot " + action + ": "
                         + String.valueOf(e.getMessage()).strip() + spaceHint(),
@@ -261,7 +304,7 @@ public final class DockerDaemon {
                 }
             }
             return "";
-        } catch (DockerException | IOException e) {
+        } catch (RuntimeException | IOException e) {
             return "";
         }
     }

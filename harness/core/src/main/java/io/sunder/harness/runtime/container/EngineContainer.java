@@ -1,131 +1,97 @@
 package io.sunder.harness.runtime.container;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.HostConfig;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.proxy.EngineAddress;
 import io.sunder.harness.proxy.EngineMain;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 
-/**
- * Sunder's link engine or the real Toxiproxy, in a container. It runs for the entire run, so its port mappings are stable.
- *
- * @param id the container id
- * @param hostAddresses the address at which the harness reaches each container port
- * @param api the API address; the real Toxiproxy has no token
- */
-record EngineContainer(
-        DockerDaemon daemon, String id, Map<Integer, InetSocketAddress> hostAddresses, EngineAddress api) {
+/** Sunder's link engine in a container. It runs for the entire run, so its port mappings are stable. */
+final class EngineContainer {
     private static final int API_PORT = 8474;
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /**
-     * A killed container's address disappears, and packets to it are dropped while the neighbor entry is cached.
-     * Connecting then takes 30 seconds to fail, as long as a client's request timeout. One SYN retry reduces that to
-     * three seconds.
-     */
-    private static final Map<String, String> FAST_CONNECT_FAILURE = Map.of("net.ipv4.tcp_syn_retries", "1");
+    private final ShellContainer container;
+    private final EngineAddress api;
+    private final ContainerProcess process;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     /**
-     * Starts an engine. Use {@link #awaitReady} to wait for its API.
+     * Starts a container, and an engine in it. Use {@link #awaitReady} to wait for its API.
      *
-     * @param from the source of the links that the engine carries
-     * @param address the engine's address in the run's network
+     * @param container not started yet; its image needs Java 17 or later
      * @param published ports to publish in addition to the API port
-     * @param seed the embedded engine's random seed
+     * @param seed the engine's random seed
      */
-    static EngineContainer start(
-            RunNetwork network, Images images, String from, InetAddress address, List<Integer> published, long seed) {
+    EngineContainer(ShellContainer container, List<Integer> published, long seed) {
+        this.container = container;
+        published.forEach(container::addExposedPort);
+        container.addExposedPort(API_PORT);
+        container.start();
+        EngineJars.copyTo(container.files());
         String token = EngineAddress.newToken();
-        List<Integer> ports = new ArrayList<>(published);
-        ports.add(API_PORT);
-        CreateContainerCmd command = command(network, images.engine(), "links-" + from, address, ports)
-                .withEnv(EngineMain.TOKEN + "=" + token)
-                .withEntrypoint(EngineJars.command())
-                .withCmd("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere");
-        return start(network.daemon(), command, ports, token, EngineJars::copyTo);
+        List<String> command = new ArrayList<>(EngineJars.command());
+        command.addAll(List.of("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere"));
+        this.api = new EngineAddress(container.hostAddress(API_PORT), token);
+        this.process = ContainerProcess.start(
+                container, command, Map.of(EngineMain.TOKEN, token), ContainerProcess.Streams.to(output));
     }
 
-    /** Starts the real Toxiproxy. Use {@link #awaitReady} to wait for its API. */
-    static EngineContainer startToxiproxy(RunNetwork network, String image, InetAddress address) {
-        CreateContainerCmd command = command(network, image, "toxiproxy", address, List.of(API_PORT))
-                .withEnv("LOG_LEVEL=error")
-                .withCmd("-host=0.0.0.0", "-port=" + API_PORT);
-        return start(network.daemon(), command, List.of(API_PORT), "", files -> {});
+    ShellContainer container() {
+        return container;
     }
 
-    private static CreateContainerCmd command(
-            RunNetwork network, String image, String name, InetAddress address, List<Integer> ports) {
-        HostConfig host = HostConfig.newHostConfig()
-                .withNetworkMode(network.id())
-                .withSysctls(FAST_CONNECT_FAILURE)
-                .withPortBindings(network.daemon().publishedHost().bindings(ports));
-        return network.containerCommand(image, network.name() + "-" + name, host)
-                .withIpv4Address(address.getHostAddress())
-                .withExposedPorts(ports.stream().map(ExposedPort::tcp).toList());
+    EngineAddress api() {
+        return api;
     }
 
-    private static EngineContainer start(
-            DockerDaemon daemon,
-            CreateContainerCmd command,
-            List<Integer> ports,
-            String token,
-            Consumer<ContainerFiles> install) {
-        String id = daemon.call(
-                        "create container " + command.getName() + " from image " + command.getImage(),
-                        docker -> command)
-                .getId();
-        install.accept(new ContainerFiles(daemon, id));
-        daemon.call("start container " + command.getName(), docker -> docker.startContainerCmd(id));
-        Map<Integer, InetSocketAddress> hostAddresses = daemon.publishedHost().awaitMapped(daemon, id, ports);
-        return new EngineContainer(
-                daemon,
-                id,
-                hostAddresses,
-                new EngineAddress(Objects.requireNonNull(hostAddresses.get(API_PORT)), token));
-    }
-
-    /** Returns the address at which the harness reaches a container port. */
-    InetSocketAddress hostAddress(int port) {
-        InetSocketAddress address = hostAddresses.get(port);
-        if (address == null) {
-            throw new IllegalArgumentException(
-                    "port " + port + " is not mapped; mapped ports: " + hostAddresses.keySet());
+    /** Starts the real Toxiproxy, and waits for its API. Its image has no shell, so it ends with this container. */
+    RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
+        RunContainer proxy = network.add(new RunContainer(network.daemon(), image, network.name() + "-toxiproxy"), address);
+        proxy.withExposedPorts(API_PORT)
+                .withEnv("LOG_LEVEL", "error")
+                .withCommand("-host=0.0.0.0", "-port=" + API_PORT)
+                .withCreateContainerCmdModifier(command -> container.adopt(proxy.name(), RunContainer.hostConfig(command)))
+                .start();
+        EngineAddress proxyApi = new EngineAddress(proxy.hostAddress(API_PORT), "");
+        if (!awaitApi(proxyApi, () -> !proxy.isRunning())) {
+            throw new ClusterException("Toxiproxy of the image " + image + " has exited: " + proxy.getLogs());
         }
-        return address;
+        return new RealToxiproxy(proxyApi.socket(), address, "");
     }
 
     /** Waits until the API responds. */
     void awaitReady() {
-        boolean settled = Deadline.after(READY_TIMEOUT)
-                .await(() -> responds() || hasExited(), POLL_INTERVAL, "waiting for a link engine");
-        if (hasExited()) {
-            throw new ClusterException("the link engine in container " + id.substring(0, 12)
-                    + " has exited (the embedded engine needs an image with Java 17 or later): " + daemon.outputOf(id));
-        }
-        if (!settled) {
-            throw new ClusterException("the link engine in container " + id.substring(0, 12) + " does not respond at "
-                    + api + "; if Docker is not on that host, set " + PublishedHost.OVERRIDE + " to its host");
+        if (!awaitApi(api, () -> process.exitStatus().isPresent())) {
+            throw new ClusterException("the link engine in container " + container.name()
+                    + " has exited (it needs an image with Java 17 or later): "
+                    + output.toString(StandardCharsets.UTF_8).strip());
         }
     }
 
-    private boolean hasExited() {
-        return !Boolean.TRUE.equals(daemon.inspect(id).getState().getRunning());
+    /** Returns false if the server has exited. */
+    private static boolean awaitApi(EngineAddress api, BooleanSupplier exited) {
+        BooleanSupplier settled = () -> responds(api) || exited.getAsBoolean();
+        if (!Deadline.after(READY_TIMEOUT).await(settled, POLL_INTERVAL, "waiting for a link engine")) {
+            throw new ClusterException("a container does not respond at " + api + "; if its ports are mapped on"
+                    + " another host, set " + DockerDaemon.HOST_OVERRIDE + " to that host");
+        }
+        return !exited.getAsBoolean();
     }
 
-    private boolean responds() {
+    private static boolean responds(EngineAddress api) {
         try {
             api.client().version();
             return true;

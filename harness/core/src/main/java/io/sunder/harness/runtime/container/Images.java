@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.container;
 
+import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Target;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,11 @@ public record Images(
     /** Returns the node image for a target. */
     public String nodes(Target program) {
         return additional.getOrDefault(program, nodes);
+    }
+
+    /** Returns the directory of a target's jars in its image. */
+    String jars(JvmTarget program) {
+        return program.image().jars();
     }
 
     /** Returns a description such as {@code nodes apache/kafka:4.4.0, links embedded engine in apache/kafka:4.4.0}. */

@@ -1,7 +1,5 @@
 package io.sunder.harness.runtime.container;
 
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import com.github.dockerjava.api.command.SyncDockerCmd;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;
@@ -25,58 +23,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A node that runs in a container. It keeps its data and address when it is restarted or its container is replaced. */
+/** A node that runs in a container. The container, with its data and address, outlasts the node's processes. */
 final class NodeContainer extends ClusterNode {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeContainer.class);
-    private static final int SHORT_ID = 12;
+    /** Prints the container's memory events, for both versions of cgroups. */
+    private static final String MEMORY_EVENTS = "cd /sys/fs/cgroup && cat memory.events memory/memory.oom_control";
 
-    private final DockerDaemon daemon;
     private final ContainerSetup setup;
-    private final Optional<ContainerDisk> disk;
-    private volatile String id;
-    private volatile ContainerLog log;
-    private volatile ContainerPause pause;
+    private final ShellContainer container;
+    private volatile Optional<ContainerProcess> process = Optional.empty();
+    private volatile boolean paused;
 
-    NodeContainer(
-            DockerDaemon daemon,
-            Node node,
-            NodeFiles files,
-            ClusterSpec spec,
-            ContainerSetup setup,
-            Optional<ContainerDisk> disk) {
-        super(node, files, spec, disk);
-        this.daemon = daemon;
+    NodeContainer(Node node, NodeFiles files, ClusterSpec spec, ContainerSetup setup) {
+        super(node, files, spec, setup.disk());
         this.setup = setup;
-        this.disk = disk;
-        this.id = setup.create(spec.target());
-        this.log = new ContainerLog(daemon, id, files.log());
-        this.pause = new ContainerPause(daemon, id, node.name());
-    }
-
-    private ContainerState inspect() {
-        return daemon.call("inspect the container of " + node(), docker -> docker.inspectContainerCmd(id))
-                .getState();
+        this.container = setup.container();
     }
 
     @Override
     protected NodeState processState() {
-        ContainerState state = inspect();
-        if (Boolean.TRUE.equals(state.getPaused())) {
-            return NodeState.PAUSED;
-        }
-        if (!Boolean.TRUE.equals(state.getRunning())) {
+        if (exitStatus().isPresent()) {
             return NodeState.STOPPED;
         }
-        return pause.isSignalled() ? NodeState.PAUSED : NodeState.RUNNING;
-    }
-
-    private void request(String verb, SyncDockerCmd<Void> request) {
-        daemon.change(verb + " " + node(), request);
+        return paused ? NodeState.PAUSED : NodeState.RUNNING;
     }
 
     @Override
@@ -86,50 +58,48 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void launch() {
-        pause = new ContainerPause(daemon, id, node().name());
-        request("start", daemon.client().startContainerCmd(id));
-        log.follow();
+        paused = false;
+        process = Optional.of(setup.launch(target(), files().log()));
     }
 
     @Override
     protected void sendKill() {
-        request("kill", daemon.client().killContainerCmd(id));
+        container.signal("KILL");
     }
 
     @Override
     protected void sendTerminate() {
+        process.orElseThrow().terminate();
         // A paused process handles the signal only after it is resumed.
-        if (processState() == NodeState.PAUSED) {
-            thaw();
-        }
-        int timeoutSeconds = Math.toIntExact(SHUTDOWN_TIMEOUT.toSeconds());
-        request("stop", daemon.client().stopContainerCmd(id).withTimeout(timeoutSeconds));
+        thaw();
     }
 
     @Override
     protected void freeze() {
-        pause.begin();
+        // Set first: the process may be suspended even if the wait fails.
+        paused = true;
+        container.suspend();
     }
 
     @Override
     protected void thaw() {
-        pause.end();
+        container.signal("CONT");
+        paused = false;
     }
 
     @Override
     protected String process() {
-        return "start " + startCount() + " of container " + id.substring(0, SHORT_ID);
+        return "start " + startCount() + " in container " + container.name();
     }
 
     @Override
     protected OptionalInt exitStatus() {
-        Long code = inspect().getExitCodeLong();
-        return code == null ? OptionalInt.empty() : OptionalInt.of(Math.toIntExact(code));
+        return process.orElseThrow().exitStatus();
     }
 
     @Override
     protected String describeExit(int status) {
-        return Boolean.TRUE.equals(inspect().getOOMKilled())
+        return machineProblem().equals(Optional.of(ExitCause.OUT_OF_MEMORY))
                 ? "exceeded the memory available to Docker"
                 : super.describeExit(status);
     }
@@ -137,123 +107,88 @@ final class NodeContainer extends ClusterNode {
     /** The free space of the daemon's own disk is known only if it also holds the run directory. */
     @Override
     protected Optional<ExitCause> machineProblem() {
-        ContainerState state = inspect();
-        if (Boolean.TRUE.equals(state.getOOMKilled())) {
-            return Optional.of(ExitCause.OUT_OF_MEMORY);
-        }
-        if (state.getError() != null && !state.getError().isEmpty()) {
+        try {
+            boolean oomKill = container.run(MEMORY_EVENTS).text().lines().anyMatch(line -> line.matches("oom_kill [1-9]\\d*"));
+            if (oomKill && exitStatus().equals(OptionalInt.of(ContainerProcess.KILLED))) {
+                return Optional.of(ExitCause.OUT_OF_MEMORY);
+            }
+            return isFull(files().directory()) || setup.disk().filter(ContainerDisk::isFull).isPresent()
+                    ? Optional.of(ExitCause.DISK_FULL)
+                    : Optional.empty();
+        } catch (ClusterException containerIsGone) {
             return Optional.of(ExitCause.RUNTIME);
         }
-        return isFull(files().directory()) || disk.filter(ContainerDisk::isFull).isPresent()
-                ? Optional.of(ExitCause.DISK_FULL)
-                : Optional.empty();
     }
 
     @Override
     protected void awaitLog() {
-        log.awaitEnd();
+        process.ifPresent(ContainerProcess::awaitOutput);
     }
 
     /** Returns the container's connections, except loopback ones. All belong to the node. */
     List<TcpConnection> connections() {
-        List<String> command = List.of("cat", "/proc/net/tcp", "/proc/net/tcp6");
-        String table =
-                daemon.run(id, "list the connections of " + node(), command).text();
+        String table = container.run("cat /proc/net/tcp /proc/net/tcp6").text();
         return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder()).values().stream()
                 .filter(connection -> !connection.remote().getAddress().isLoopbackAddress())
                 .toList();
     }
 
-    /** Replaces the container and moves the data, because a container's image cannot be changed. */
     @Override
     protected void prepareFor(Target next) {
-        if (disk.isPresent()) {
-            replace(next, Optional.empty());
-            return;
-        }
-        try {
-            withCopy(data -> {
-                replace(next, Optional.of(data));
-                return next;
-            });
-        } catch (IOException e) {
-            throw new ClusterException("the data of " + node() + " cannot be moved to another container: " + e, e);
-        }
+        setup.install(next);
     }
 
-    /**
-     * Modifies a copy of the data and moves it to a new container, because files cannot be deleted in a stopped
-     * container. If the change fails, the original data is kept.
-     */
+    /** Modifies a copy of the data, which then replaces the original. If the change fails, the original is kept. */
     @Override
     protected <T> T change(DataChange<T> change) throws IOException {
-        return withCopy(data -> {
-            T outcome = change.apply(data);
-            disk.ifPresent(ContainerDisk::clear);
-            replace(target(), Optional.of(data));
-            return outcome;
-        });
-    }
-
-    @Override
-    protected void blockLogDir(String name) throws IOException {
-        CommandOutput output;
-        try {
-            output = daemon.run(
-                    id, "fail a log directory of " + node(), FailedLogDirs.blockCommand(ContainerSetup.DATA, name));
-        } catch (ClusterException e) {
-            // The command may have run, so the directory must be repaired.
-            throw new IOException(e.getMessage(), e);
-        }
-        if (output.status() != 0) {
-            throw new IOException(output.text());
-        }
-    }
-
-    private <T> T withCopy(DataChange<T> work) throws IOException {
         Path copy = Files.createTempDirectory(files().directory(), "data-");
         try {
-            disk.ifPresent(ContainerDisk::free);
-            containerFiles().fetch(ContainerSetup.DATA, copy);
-            return work.apply(copy);
+            fetchData(copy);
+            T outcome = change.apply(copy);
+            changeFiles("cd " + ContainerSetup.DATA + " && rm -rf ./* ./.[!.]*");
+            container.files().putTree(copy, ContainerSetup.DATA);
+            return outcome;
         } finally {
             DirectoryTree.delete(copy);
         }
     }
 
-    /** Replaces the container. The old one is removed only after the new one is complete. */
-    private void replace(Target program, Optional<Path> data) {
-        log.awaitEnd();
-        String previous = id;
-        daemon.call(
-                "rename the container of " + node(),
-                docker -> docker.renameContainerCmd(previous).withName(setup.name() + "-until-" + startCount()));
-        String next = setup.create(program);
-        data.ifPresent(each -> new ContainerFiles(daemon, next).putTree(each, ContainerSetup.DATA));
-        Leftovers.removeContainer(daemon, previous);
-        id = next;
-        log = new ContainerLog(daemon, next, files().log());
-        LOG.info("{} is now container {} of {}", node(), next, program);
+    @Override
+    protected void blockLogDir(String name) throws IOException {
+        changeFiles(ShellContainer.quoted(FailedLogDirs.blockCommand(ContainerSetup.DATA, name)));
     }
 
-    private ContainerFiles containerFiles() {
-        return new ContainerFiles(daemon, id);
+    /** Throws {@link IOException} for any failure, because the script may have run in part. */
+    private void changeFiles(String script) throws IOException {
+        try {
+            CommandOutput output = container.run(script);
+            if (output.status() != 0) {
+                throw new IOException(output.text());
+            }
+        } catch (ClusterException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void fetchData(Path directory) {
+        setup.disk().ifPresent(ContainerDisk::free);
+        container.files().fetch(ContainerSetup.DATA, directory);
     }
 
     @Override
     protected void setClock(Duration skew) {
-        containerFiles().put(ContainerSetup.HOME, setup.setClock(skew));
+        writeFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
     }
 
     @Override
-    public synchronized void writeFile(String name, String text) {
-        containerFiles().put(ContainerSetup.HOME, setup.setFile(name, text));
+    public void writeFile(String name, String text) {
+        container.files().put(ContainerSetup.HOME, Map.of(name, text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Copies the remote store, if the node has used one, to the run directory. */
     void saveRemoteStore() {
         if (startCount() > 0 && setup.hasRemoteStore()) {
-            containerFiles().fetch(ContainerSetup.REMOTE_STORE, RemoteStore.directory(files()));
+            container.files().fetch(ContainerSetup.REMOTE_STORE, RemoteStore.directory(files()));
         }
     }
 
@@ -263,7 +198,7 @@ final class NodeContainer extends ClusterNode {
         if (state() != NodeState.RUNNING) {
             return Duration.ZERO;
         }
-        Optional<byte[]> report = containerFiles().read(ContainerSetup.HOME + "/" + NodeClock.REPORT_FILE);
+        Optional<byte[]> report = container.files().read(ContainerSetup.HOME + "/" + NodeClock.REPORT_FILE);
         long now = System.currentTimeMillis();
         try {
             return report.map(bytes ->
@@ -278,9 +213,8 @@ final class NodeContainer extends ClusterNode {
     @Override
     protected void release() {
         if (startCount() > 0) {
-            log.awaitEnd();
-            disk.ifPresent(ContainerDisk::free);
-            containerFiles().fetch(ContainerSetup.DATA, files().data());
+            awaitLog();
+            fetchData(files().data());
         }
     }
 }

@@ -1,84 +1,132 @@
 package io.sunder.harness.runtime.container;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network;
+import com.github.dockerjava.api.model.Network.Ipam;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.runtime.container.Leftovers.RunLabels;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.testcontainers.containers.Network;
 
-/**
- * The private network of a run, with statically assigned addresses. All the run's containers are attached to it.
- *
- * @param name the name prefix of all the run's resources
- * @param labels the labels of all the run's resources
- * @param id Docker's network id
- */
-record RunNetwork(DockerDaemon daemon, String name, Map<String, String> labels, String id, Subnet subnet) {
+/** The private network of a run, with static addresses. It owns the run's containers and volumes. Thread-safe. */
+final class RunNetwork implements AutoCloseable {
     private static final int ATTEMPTS = 10;
+
+    private final DockerDaemon daemon;
+    private final String name;
+    private final Network network;
+    private final Subnet subnet;
+    private final List<RunContainer> containers = new ArrayList<>();
+    private final Set<String> volumes = new HashSet<>();
+    private boolean closed;
+
+    private RunNetwork(DockerDaemon daemon, String name, Network network, Subnet subnet) {
+        this.daemon = daemon;
+        this.name = name;
+        this.network = network;
+        this.subnet = subnet;
+    }
 
     /**
      * Creates the network. Docker knows which subnets are free, but allows static addresses only in an explicitly
      * configured subnet. This method therefore creates and removes a probe network, and then requests its subnet. It
      * retries if another run takes the subnet in between.
      */
-    static RunNetwork create(DockerDaemon daemon, String name) {
-        Map<String, String> labels = RunLabels.of(name).asMap();
+    static RunNetwork create(DockerDaemon daemon) {
+        Leftovers.remove(daemon, Leftovers.MIN_AGE);
+        String name = RunContainer.newName();
         for (int attempt = 1; ; attempt++) {
-            Network.Ipam.Config free = freeAddresses(daemon, name + "-probe", labels);
             try {
-                Network.Ipam ipam = new Network.Ipam()
-                        .withConfig(new Network.Ipam.Config()
-                                .withSubnet(free.getSubnet())
-                                .withGateway(free.getGateway()));
-                String id = bridge(daemon.client(), name, labels)
-                        .withIpam(ipam)
-                        .exec()
-                        .getId();
-                return new RunNetwork(daemon, name, labels, id, Subnet.parse(free.getSubnet()));
+                Ipam.Config free = freeAddresses(daemon, name + "-probe");
+                Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(free.getSubnet()).withGateway(free.getGateway()));
+                Network network = bridge(name, command -> command.withIpam(ipam));
+                var unused = network.getId(); // creates it
+                return new RunNetwork(daemon, name, network, Subnet.parse(free.getSubnet()));
             } catch (DockerException e) {
                 if (attempt == ATTEMPTS) {
-                    throw daemon.failure("create the run's network " + name + " (" + ATTEMPTS + " attempts)", e);
+                    throw daemon.failure("create a network (if it has no addresses left, run 'docker network prune')", e);
                 }
             }
         }
     }
 
-    private static CreateNetworkCmd bridge(DockerClient docker, String name, Map<String, String> labels) {
-        return docker.createNetworkCmd().withName(name).withDriver("bridge").withLabels(labels);
+    private static Network bridge(String name, Consumer<CreateNetworkCmd> settings) {
+        return Network.builder()
+                .driver("bridge")
+                .createNetworkCmdModifier(command -> command.withName(name).withLabels(Leftovers.labels(name)))
+                .createNetworkCmdModifier(settings)
+                .build();
     }
 
-    private static Network.Ipam.Config freeAddresses(DockerDaemon daemon, String name, Map<String, String> labels) {
-        String action = "create a network; remove unused ones with 'docker network prune' if it has no addresses left";
-        String id = daemon.call(action, docker -> bridge(docker, name, labels)).getId();
-        try {
-            Network probe = daemon.call(
-                    "inspect network " + name,
-                    docker -> docker.inspectNetworkCmd().withNetworkId(id));
-            return probe.getIpam().getConfig().stream()
+    private static Ipam.Config freeAddresses(DockerDaemon daemon, String name) {
+        try (Network probe = bridge(name, command -> {})) {
+            Ipam ipam = daemon.client().inspectNetworkCmd().withNetworkId(probe.getId()).exec().getIpam();
+            return ipam.getConfig().stream()
                     .filter(config -> config.getSubnet().indexOf(':') < 0)
                     .findFirst()
                     .orElseThrow(() -> new ClusterException(
                             "Docker created a network without IPv4 addresses; enable IPv4 in its configuration"));
-        } finally {
-            Leftovers.removeNetwork(daemon, id);
         }
     }
 
-    /** Returns a request to create a container that has the run's labels. */
-    CreateContainerCmd containerCommand(String image, String containerName, HostConfig host) {
-        return daemon.client()
-                .createContainerCmd(image)
-                .withName(containerName)
-                .withLabels(labels)
-                .withHostConfig(host);
+    DockerDaemon daemon() {
+        return daemon;
+    }
+
+    /** Returns the name prefix of all the run's resources. */
+    String name() {
+        return name;
+    }
+
+    Subnet subnet() {
+        return subnet;
+    }
+
+    /** Returns a new container of this network, which is not started yet. {@code role} ends its name. */
+    ShellContainer container(String image, String role, InetAddress address) {
+        return add(new ShellContainer(daemon, image, name + "-" + role), address);
+    }
+
+    /** Gives a container that is not started yet an address in this network. */
+    synchronized <T extends RunContainer> T add(T container, InetAddress address) {
+        if (closed) {
+            throw new ClusterException("the network " + name + " has been removed");
+        }
+        containers.add(container);
+        container.withNetwork(network)
+                .withLabel(Leftovers.RUN, name)
+                .withCreateContainerCmdModifier(command -> command.withIpv4Address(address.getHostAddress()));
+        return container;
+    }
+
+    /** Returns the name of a volume, and creates it on first use with the options of Docker's local driver. */
+    synchronized String volume(String role, Map<String, String> options) {
+        String volume = name + "-" + role;
+        if (volumes.add(volume)) {
+            daemon.call("create volume " + volume, docker -> docker.createVolumeCmd()
+                    .withName(volume)
+                    .withDriverOpts(options)
+                    .withLabels(Leftovers.labels(name)));
+        }
+        return volume;
+    }
+
+    /** Removes the containers, the volumes and the network. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        try (network) {
+            containers.parallelStream().forEach(RunContainer::stop);
+            volumes.forEach(volume -> daemon.callIfExists("remove volume " + volume, docker -> docker.removeVolumeCmd(volume)));
+        }
     }
 
     /** An IPv4 subnet, given by its network address and prefix length. */

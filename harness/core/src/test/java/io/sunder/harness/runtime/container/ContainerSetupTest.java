@@ -22,7 +22,7 @@ class ContainerSetupTest {
     void theBuiltInBrokerIsStartedWithoutFormatting() {
         String script = script("target-broker", "-Xmx64m", false);
         assertTrue(script.contains(" -Xms48m -Xmx96m "), script);
-        assertTrue(script.contains("/opt/target-broker/lib/*.jar"), script);
+        assertTrue(script.contains("\"$1\"/*.jar"), script);
         assertTrue(
                 script.endsWith(
                         " io.sunder.broker.TargetBroker /var/lib/sunder/server.properties /var/lib/sunder/data\n"),

@@ -8,12 +8,46 @@ import io.sunder.harness.io.files.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DockerDaemonTest {
+    private static FakeDaemon engine(String info) throws IOException {
+        String bridge = "{\"IPAM\":{\"Config\":[{\"Gateway\":\"172.17.0.1\"}]}}";
+        return new FakeDaemon(request -> new FakeDaemon.Reply(200, request.endsWith("/info") ? info : bridge));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            localhost  | {}                                    | 127.0.0.1
+            172.17.0.1 | {}                                    | 172.17.0.1
+            172.17.0.1 | {"OperatingSystem":"Docker Desktop"}  | 0.0.0.0
+            172.17.0.1 | {"SecurityOptions":["name=rootless"]} | 0.0.0.0
+            docker     | {}                                    | 0.0.0.0
+            """)
+    void publishesPortsNoMoreWidelyThanNecessary(String host, String info, String bound) throws IOException {
+        try (FakeDaemon fake = engine(info)) {
+            assertEquals(bound, fake.daemon(host, 0).bindAddress());
+        }
+    }
+
+    @Test
+    void aProtectedRemoteHostNeedsConsent() throws IOException {
+        try (FakeDaemon fake = engine("{}")) {
+            Map<String, String> tls = Map.of("DOCKER_TLS_VERIFY", "1");
+            fake.daemon("localhost", 0).requireConsentToPublish(tls);
+            DockerDaemon remote = fake.daemon("build-7", 0);
+            remote.requireConsentToPublish(Map.of());
+            remote.requireConsentToPublish(Map.of("DOCKER_TLS_VERIFY", "1", DockerDaemon.HOST_OVERRIDE, "build-7"));
+            var refused = assertThrows(ClusterException.class, () -> remote.requireConsentToPublish(tls));
+            assertTrue(refused.getMessage().endsWith("set TESTCONTAINERS_HOST_OVERRIDE=build-7"), refused.getMessage());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"1.41", "1.52", "2.0"})
     void takesDocker2010AndLater(String api) {
@@ -33,7 +67,7 @@ class DockerDaemonTest {
         var refused = assertThrows(ClusterException.class, () -> DockerDaemon.requireSocket(missing, path -> true));
         String message = String.valueOf(refused.getMessage());
         assertTrue(message.contains("no Docker daemon: DOCKER_HOST names /nowhere/docker.sock"), message);
-        assertTrue(message.contains("start the daemon, or run with --runtime process"), message);
+        assertTrue(message.contains("start the daemon"), message);
     }
 
     @Test
@@ -43,7 +77,7 @@ class DockerDaemonTest {
         var refused = assertThrows(ClusterException.class, () -> DockerDaemon.requireSocket(socket, path -> false));
         assertEquals(
                 "no permission to use Docker: " + socket + " cannot be opened by " + System.getProperty("user.name")
-                        + "; add this user to the group docker and log in again, or run with --runtime process",
+                        + "; add this user to the group docker and log in again",
                 refused.getMessage());
     }
 }

@@ -1,12 +1,12 @@
 package io.sunder.harness.runtime.container;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,18 +28,17 @@ class NoContainerOutlivesIT {
     }
 
     @Test
-    void afterSigkillOfTheHarnessTheNextStartRemovesItsRunAndNoOther() throws Exception {
+    void theContainersOfAKilledHarnessRemoveThemselvesEvenIfNodesArePausedOrDown() throws Exception {
         String dead = startHarness();
         try (RunningContainers other = RunningContainers.prepare(1, directory.resolve("other"))) {
             String live = other.cluster().runName();
             assertTrue(has(dead) && has(live), "two runs at once");
             harness.destroyForcibly().waitFor();
-            List<String> removed = Leftovers.remove(daemon);
-            assertFalse(has(dead), "nothing is left of the dead harness's run");
+            await().atMost(Duration.ofMinutes(1)).until(() -> !has(dead));
+            Leftovers.remove(daemon, Leftovers.MIN_AGE);
+            assertTrue(RunningContainers.networks(daemon).contains(dead), "a new network may be about to be used");
+            Leftovers.remove(daemon, Duration.ZERO);
             assertFalse(RunningContainers.networks(daemon).contains(dead));
-            assertEquals(
-                    // A broker, a controller, the engines of the broker and of the clients, Toxiproxy and the network.
-                    6, removed.stream().filter(line -> line.contains(dead)).count(), removed.toString());
             assertTrue(has(live) && RunningContainers.networks(daemon).contains(live), "a live run is left alone");
             other.cluster().start();
             assertTrue(!other.cluster().checkMesh().isEmpty());

@@ -4,7 +4,6 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.runtime.ImageSettings;
-import io.sunder.harness.runtime.container.Leftovers.RunLabels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +60,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
                 .client()
                 .listContainersCmd()
                 .withShowAll(true)
-                .withLabelFilter(List.of(RunLabels.RUN))
+                .withLabelFilter(List.of(Leftovers.RUN))
                 .exec()
                 .stream()
                 .map(container -> container.getNames()[0].substring(1))
@@ -71,7 +70,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
 
     /** Returns the names of all runs' networks. */
     static List<String> networks(DockerDaemon daemon) {
-        return daemon.client().listNetworksCmd().withFilter("label", List.of(RunLabels.RUN)).exec().stream()
+        return daemon.client().listNetworksCmd().withFilter("label", List.of(Leftovers.RUN)).exec().stream()
                 .map(network -> network.getName())
                 .sorted()
                 .toList();
