@@ -8,6 +8,7 @@ import io.sunder.harness.cli.history.ImportCommand;
 import io.sunder.harness.cli.history.ReportCommand;
 import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.HelpLayout;
 import io.sunder.harness.cli.option.ScriptGuard;
 import io.sunder.harness.cli.option.StandardOutput;
@@ -145,6 +146,7 @@ public final class Main implements Runnable {
 
     /** Runs the command line and exits with its code. */
     public static void main(String[] arguments) {
+        GracefulShutdown.handleSignals();
         if (ScriptGuard.isNeeded()) {
             ScriptGuard.watch();
         }
@@ -162,7 +164,7 @@ public final class Main implements Runnable {
             // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);
         }
-        System.exit(output.end(code));
+        GracefulShutdown.request(output.end(code));
     }
 
     static int execute(String... arguments) {

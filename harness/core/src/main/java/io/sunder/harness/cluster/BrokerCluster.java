@@ -224,7 +224,7 @@ public abstract class BrokerCluster implements AutoCloseable {
     }
 
     /**
-     * Omits the shutdown hook, for callers that still heal and read from the nodes during JVM shutdown and then close
+     * Omits the shutdown hook, for callers that still heal and read from the nodes after a signal and then close
      * the cluster themselves. Nodes are still cleaned up if the JVM is killed.
      */
     public void disableShutdownHook() {

@@ -2,7 +2,12 @@ package io.sunder.harness.cli.option;
 
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.plan.Interruption;
+import java.lang.reflect.Proxy;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Turns Ctrl-C, SIGTERM and SIGHUP into a stop request, and delays the JVM's exit while the runs heal their faults,
  * check their histories and clean up. The JVM then exits with the command's exit code instead of the signal's.
+ *
+ * <p>A shutdown hook would be too late: it runs concurrently with the one in which Testcontainers removes containers.
  */
 public final class GracefulShutdown implements AutoCloseable {
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 14;
@@ -18,25 +25,66 @@ public final class GracefulShutdown implements AutoCloseable {
     /** A user's fault command may take five minutes to inject and five more to heal. */
     private static final long CLEANUP_TIMEOUT_MINUTES = 12;
 
+    private static final long HOOK_TIMEOUT_SECONDS = 10;
+    private static final Map<String, Integer> EXIT_CODES_OF_SIGNALS = Map.of("HUP", 129, "INT", 130, "TERM", 143);
+    private static final Set<GracefulShutdown> OPEN = new HashSet<>();
+    private static boolean requested;
+
     private final OngoingRuns runs = new OngoingRuns();
     private final Optional<Interruption> single;
     private final CountDownLatch done = new CountDownLatch(1);
     private final AtomicInteger exitCode = new AtomicInteger(ExitCode.UNKNOWN);
-    private final Thread hook = new Thread(this::shutDown, "shutdown");
+    private final Thread stopper = new Thread(this::shutDown, "shutdown");
 
     private GracefulShutdown(Optional<Interruption> single) {
         this.single = single;
-        Runtime.getRuntime().addShutdownHook(hook);
+        synchronized (OPEN) {
+            OPEN.add(this);
+        }
     }
 
-    /** Creates a shutdown hook for any number of concurrent runs, which are started through {@link #runs}. */
+    /** Creates a handler for any number of concurrent runs, which are started through {@link #runs}. */
     public GracefulShutdown() {
         this(Optional.empty());
     }
 
-    /** Creates a shutdown hook for a single activity that observes {@code stop}. */
+    /** Creates a handler for a single activity that observes {@code stop}. */
     public GracefulShutdown(Interruption stop) {
         this(Optional.of(stop));
+    }
+
+    /** Replaces the JVM's signal handlers. Uses reflection because the compiler's warning cannot be suppressed. */
+    public static void handleSignals() {
+        EXIT_CODES_OF_SIGNALS.forEach((name, code) -> {
+            try {
+                Class<?> signal = Class.forName("sun.misc.Signal");
+                Class<?> type = Class.forName("sun.misc.SignalHandler");
+                Object handler = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    request(code);
+                    return null;
+                });
+                signal.getMethod("handle", signal, type).invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+            } catch (ReflectiveOperationException e) {
+                System.err.println("sunder: this JVM cannot handle SIG" + name + ", which will end a run at once");
+            }
+        });
+    }
+
+    /**
+     * Stops the ongoing activities, which then exit the JVM. If there is none, exits with the given code. Only the
+     * first request has an effect.
+     */
+    public static void request(int code) {
+        synchronized (OPEN) {
+            if (requested) {
+                return;
+            }
+            requested = true;
+            if (OPEN.isEmpty()) {
+                exit(code);
+            }
+            OPEN.forEach(each -> each.stopper.start());
+        }
     }
 
     /** Returns the runs that are stopped on shutdown. */
@@ -70,8 +118,15 @@ public final class GracefulShutdown implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        exit(exitCode.get());
+    }
+
+    /** Exits even if a shutdown hook hangs, as that of Testcontainers does with an engine that does not respond. */
+    private static void exit(int code) {
         System.out.flush();
-        Runtime.getRuntime().halt(exitCode.get());
+        CompletableFuture.delayedExecutor(HOOK_TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> Runtime.getRuntime().halt(code));
+        System.exit(code);
     }
 
     /** Waits for cleanup on an existing cluster, which a kill would not heal. Returns whether the command ended. */
@@ -106,19 +161,15 @@ public final class GracefulShutdown implements AutoCloseable {
             runs.force();
             single.ifPresent(Interruption::force);
         } finally {
-            System.out.flush();
-            Runtime.getRuntime().halt(code);
+            exit(code);
         }
     }
 
     @Override
     public void close() {
         done.countDown();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // The JVM is already shutting down, and the hook is waiting for this command.
-            return;
+        synchronized (OPEN) {
+            OPEN.remove(this);
         }
     }
 }

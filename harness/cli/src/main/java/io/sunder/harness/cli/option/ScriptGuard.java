@@ -31,6 +31,6 @@ public final class ScriptGuard {
             Thread.currentThread().interrupt();
             return;
         }
-        System.exit(ExitCode.HARNESS);
+        GracefulShutdown.request(ExitCode.HARNESS);
     }
 }
