@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The instructions for starting one node of a target file, with all placeholders substituted.
@@ -37,12 +37,34 @@ public record NodeRecipe(
     /** A readiness condition, checked in addition to a broker's response to Metadata. */
     @FunctionalInterface
     public interface ReadyCondition {
-        /**
-         * Describes the unmet condition as a phrase that follows the node's name; empty if the node is ready.
-         *
-         * @param log supplies the output of the node's current incarnation
-         */
-        Optional<String> unmet(Supplier<String> log);
+        /** Describes the unmet condition as a phrase that follows the node's name; empty if the node is ready. */
+        Optional<String> unmet(NodeView node);
+
+        /** Returns the port to which the harness must be able to connect. */
+        default OptionalInt port() {
+            return OptionalInt.empty();
+        }
+    }
+
+    /** A running node, as the harness sees it. The defaults describe a node on this machine. */
+    @FunctionalInterface
+    public interface NodeView {
+        /** Returns the output of the node's current incarnation. */
+        String log();
+
+        /** Returns the address at which the harness reaches the {@link ReadyCondition#port} of the node. */
+        default InetSocketAddress reach(InetSocketAddress address) {
+            return address;
+        }
+
+        default boolean isListening(InetSocketAddress address) {
+            try (Socket socket = new Socket()) {
+                socket.connect(address, PROBE_TIMEOUT_MS);
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        }
     }
 
     /** Reads the section of a target file that describes the node. */
@@ -80,30 +102,38 @@ public record NodeRecipe(
     private static ReadyCondition readyCondition(
             Optional<YamlValue> setting, Placeholders placeholders, NodeLayout layout) {
         if (setting.isEmpty() && layout.node().role() == Node.Role.SERVICE) {
-            return log -> checkListening(new InetSocketAddress(
-                    layout.address(), layout.listeners().get(0).port()));
+            InetSocketAddress address = new InetSocketAddress(layout.address(), layout.listeners().get(0).port());
+            return node -> node.isListening(address)
+                    ? Optional.empty()
+                    : Optional.of("is not listening at " + BrokerEndpoint.plain(address));
         }
         if (setting.isEmpty() || !setting.get().isMap()) {
-            return log -> Optional.empty();
+            return node -> Optional.empty();
         }
         Entries ready = TargetFileSyntax.READY.entries(setting.get());
         if (ready.has("log")) {
             String text = placeholders.fill(ready.required("log"));
-            return log -> log.get().contains(text) ? Optional.empty() : Optional.of("has not printed '" + text + "'");
+            return node -> node.log().contains(text) ? Optional.empty() : Optional.of("has not printed '" + text + "'");
         }
         String url = placeholders.fill(ready.required("http"));
         if (!url.matches("https?://[\\w.:/?=&-]+")) {
             throw ready.required("http").error("a URL such as http://${address}:${admin}/ready was expected");
         }
-        return log -> checkHttp(URI.create(url));
+        return new HttpCondition(URI.create(url));
     }
 
-    private static Optional<String> checkListening(InetSocketAddress address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, PROBE_TIMEOUT_MS);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("is not listening at " + BrokerEndpoint.plain(address) + ": " + e.getMessage());
+    private record HttpCondition(URI url) implements ReadyCondition {
+        @Override
+        public OptionalInt port() {
+            int standard = url.getScheme().equals("https") ? 443 : 80;
+            return OptionalInt.of(url.getPort() < 0 ? standard : url.getPort());
+        }
+
+        @Override
+        public Optional<String> unmet(NodeView node) {
+            InetSocketAddress address = node.reach(InetSocketAddress.createUnresolved(url.getHost(), port().getAsInt()));
+            String authority = "//" + address.getHostString() + ":" + address.getPort();
+            return checkHttp(URI.create(url.toString().replaceFirst("//[^/?]*", authority)));
         }
     }
 

@@ -272,9 +272,14 @@ public abstract class ClusterNode {
         return Optional.of(new NodeExit(cause, status, exception));
     }
 
+    /** Returns what the readiness condition of a target file can observe. */
+    protected NodeRecipe.NodeView view() {
+        return () -> files.logFrom(logSizeAtStart);
+    }
+
     /** Returns the readiness condition of the target file, if it is not met yet. */
     final Optional<Target.NotReady> unmetCondition() {
-        return recipe().flatMap(recipe -> recipe.ready().unmet(() -> files.logFrom(logSizeAtStart)))
+        return recipe().flatMap(recipe -> recipe.ready().unmet(view()))
                 .map(description -> new Target.NotReady(node, node + " " + description));
     }
 
@@ -348,7 +353,7 @@ public abstract class ClusterNode {
         if (isAlive()) {
             throw new ClusterException(node + " is still running and cannot " + description);
         }
-        // A change may replace the container, which loses its exit status.
+        // The exit must be recorded with the target and the disk that it had.
         events.poll();
     }
 

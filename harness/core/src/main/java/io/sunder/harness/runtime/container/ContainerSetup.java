@@ -81,6 +81,7 @@ final class ContainerSetup {
 
     private void startContainer(RunNetwork network) {
         addresses.hosts(node).forEach(container::withExtraHost);
+        recipe.ifPresent(launch -> launch.ready().port().ifPresent(container::addExposedPort));
         if (!spec.targets().stream().allMatch(this::isInOwnImage)) {
             container.addVolume(network.volume(node.name(), Map.of()), HOME);
         }

@@ -17,6 +17,7 @@ import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ import java.util.OptionalInt;
 final class NodeContainer extends ClusterNode {
     /** Prints the container's memory events, for both versions of cgroups. */
     private static final String MEMORY_EVENTS = "cd /sys/fs/cgroup && cat memory.events memory/memory.oom_control";
+
+    private static final String SOCKETS = "cat /proc/net/tcp /proc/net/tcp6";
 
     private final ContainerSetup setup;
     private final ShellContainer container;
@@ -127,10 +130,32 @@ final class NodeContainer extends ClusterNode {
 
     /** Returns the container's connections, except loopback ones. All belong to the node. */
     List<TcpConnection> connections() {
-        String table = container.run("cat /proc/net/tcp /proc/net/tcp6").text();
+        String table = container.run(SOCKETS).text();
         return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder()).values().stream()
                 .filter(connection -> !connection.remote().getAddress().isLoopbackAddress())
                 .toList();
+    }
+
+    @Override
+    protected NodeRecipe.NodeView view() {
+        return new NodeRecipe.NodeView() {
+            @Override
+            public String log() {
+                return NodeContainer.super.view().log();
+            }
+
+            @Override
+            public InetSocketAddress reach(InetSocketAddress address) {
+                return container.hostAddress(address.getPort());
+            }
+
+            /** A mapped port accepts connections even if nothing listens behind it. State 0A is LISTEN. */
+            @Override
+            public boolean isListening(InetSocketAddress address) {
+                String listener = ".*:%04X 0+:0000 0A .*".formatted(address.getPort());
+                return container.run(SOCKETS).text().lines().anyMatch(socket -> socket.matches(listener));
+            }
+        };
     }
 
     @Override
