@@ -1,6 +1,7 @@
 package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.AttachContainerCmd;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectExecResponse;
 import com.github.dockerjava.api.model.HostConfig;
@@ -130,7 +131,9 @@ public final class ContainerProcess {
         ContainerOutput output = new ContainerOutput(streams.out(), streams.err());
         Exit exit = new Exit(daemon, name);
         daemon.call(action, docker -> create);
-        daemon.open(action, daemon.attach(name).withStdIn(streams.in().orElse(null)), output);
+        AttachContainerCmd attach = daemon.attach(name);
+        streams.in().ifPresent(attach::withStdIn);
+        daemon.open(action, attach, output);
         daemon.open(action, daemon.client().waitContainerCmd(name).withCondition(WaitContainerCondition.NEXT_EXIT), exit);
         daemon.call(action, docker -> docker.startContainerCmd(name));
         return new ContainerProcess(

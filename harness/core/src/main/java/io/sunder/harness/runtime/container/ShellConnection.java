@@ -76,6 +76,8 @@ final class ShellConnection {
 
         private InputStream next() throws IOException {
             if (current.available() == 0 && !output.end().isDone()) {
+                // The Docker client's thread fails noisily if the container ends meanwhile, which run() reports.
+                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
                 try {
                     String text = Objects.requireNonNullElse(scripts.poll(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS), "\n");
                     current = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
