@@ -48,7 +48,7 @@ public final class MavenClassPath {
     private final ContextOverrides settings;
 
     public MavenClassPath(String version, ClusterProgress progress) {
-        this(version, progress, ContextOverrides.create().withUserSettings(true));
+        this(version, progress, MavenSettings.of(System.getenv()));
     }
 
     MavenClassPath(String version, ClusterProgress progress, ContextOverrides.Builder settings) {
