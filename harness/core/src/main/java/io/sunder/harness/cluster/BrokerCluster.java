@@ -163,7 +163,7 @@ public abstract class BrokerCluster implements AutoCloseable {
             for (ClusterNode service : nodes.values()) {
                 if (service.node().role() == Node.Role.SERVICE) {
                     service.start();
-                    readiness(List.of(service)).await("a service is not ready", spec.readyTimeout());
+                    awaitStart(readiness(List.of(service)), "a service is not ready");
                 }
             }
             if (quorumFirst) {
@@ -212,9 +212,22 @@ public abstract class BrokerCluster implements AutoCloseable {
         }
     }
 
+    private void awaitStart(Readiness readiness, String failure) {
+        if (runsInRealTime()) {
+            readiness.awaitWhileAdvancing(failure, spec.readyTimeout());
+        } else {
+            readiness.await(failure, spec.readyTimeout());
+        }
+    }
+
+    /** Returns whether a busy machine can delay the nodes' start. */
+    protected boolean runsInRealTime() {
+        return true;
+    }
+
     private void awaitReady(Readiness readiness, Runnable checkProxies) {
         try {
-            readiness.await("the cluster is not ready", spec.readyTimeout());
+            awaitStart(readiness, "the cluster is not ready");
         } catch (NeverReadyException e) {
             // If the link engine has died, report that instead of blaming a node.
             checkProxies.run();

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 final class Readiness {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
     private static final int CONTROLLER_LINES = 5;
+    private static final int PROGRESS_CHECKS_PER_TIMEOUT = 4;
+    private static final int MAX_TIMEOUTS = 5;
 
     private final Collection<ClusterNode> nodes;
     private final Supplier<Optional<NotReady>> check;
@@ -39,6 +41,40 @@ final class Readiness {
         } catch (InterruptedException e) {
             throw ClusterException.interrupted("waiting: " + failure + ": " + reason(), e);
         }
+    }
+
+    /** Like {@link #await}, but {@link StartProgress} restarts the timeout, up to a total of {@link #MAX_TIMEOUTS}. */
+    void awaitWhileAdvancing(String failure, Duration timeout) {
+        StartProgress progress = new StartProgress(nodes.stream().map(ClusterNode::files).toList());
+        Duration interval = timeout.dividedBy(PROGRESS_CHECKS_PER_TIMEOUT);
+        long startNanos = System.nanoTime();
+        Deadline limit = Deadline.after(timeout.multipliedBy(MAX_TIMEOUTS));
+        Deadline first = Deadline.after(timeout);
+        Deadline stalled = first;
+        while (!stalled.passed() && !limit.passed()) {
+            try {
+                if (Deadline.after(interval).await(() -> isReady(failure), POLL_INTERVAL)) {
+                    return;
+                }
+            } catch (InterruptedException e) {
+                throw ClusterException.interrupted("waiting: " + failure + ": " + reason(), e);
+            } catch (ClusterException exited) {
+                // A broker that cannot register exits eventually. It has still failed to become ready in time.
+                if (!first.passed()) {
+                    throw exited;
+                }
+                throw neverReady(failure, startNanos, String.valueOf(exited.getMessage()));
+            }
+            if (progress.hasAdvanced()) {
+                stalled = Deadline.after(timeout);
+            }
+        }
+        throw neverReady(failure, startNanos, logs());
+    }
+
+    private NeverReadyException neverReady(String failure, long startNanos, String details) {
+        long millis = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+        return new NeverReadyException(failure + " after " + millis + " ms: " + reason(), details);
     }
 
     private boolean isReady(String failure) {

@@ -45,6 +45,11 @@ public final class SimulatedCluster extends BrokerCluster {
     }
 
     @Override
+    protected boolean runsInRealTime() {
+        return false;
+    }
+
+    @Override
     protected void requireLinks() {
         for (LinkEndpoint link : links()) {
             if (!SimulatedNetwork.of(Simulation.current()).isListening(link.listen())) {

@@ -3,6 +3,7 @@ package io.sunder.harness.runtime.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Target;
@@ -136,6 +137,34 @@ class TargetFileClusterTest {
         long orphan = Long.parseLong(
                 Files.readString(folder.resolve("nodes/broker-1/orphan")).strip());
         await().until(() -> ProcessIdentity.of(orphan).isEmpty());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aStartIsAwaitedWhileItAdvancesButNotForever() {
+        assertThat(timeUntilNeverReady("for i in $(seq 200); do s=x$s; echo step $s; sleep 0.1; done; echo ended"))
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(5));
+        assertThat(folder.resolve("nodes/broker-1/server.log")).content().doesNotContain("ended");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void retriesDoNotExtendAStart() {
+        assertThat(timeUntilNeverReady("for i in $(seq 200); do echo attempt $i; sleep 0.1; done"))
+                .isLessThan(Duration.ofSeconds(5));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aNodeThatExitsAfterTheTimeoutWasNeverReady() {
+        assertThat(timeUntilNeverReady("for i in $(seq 25); do s=x$s; echo step $s; sleep 0.1; done; exit 1"))
+                .isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    private Duration timeUntilNeverReady(String script) {
+        String yaml = "ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '" + script + "']";
+        String summary = assertThrows(NeverReadyException.class, () -> start(spec(yaml))).summary();
+        return Duration.ofMillis(Long.parseLong(summary.replaceFirst(".* after (\\d+) ms.*", "$1")));
     }
 
     @Test
