@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -181,14 +182,12 @@ class DockerRunsIT {
 
     @Test
     void aMissingImageIsReportedWithAdvice() throws IOException, InterruptedException {
-        Ended ended = SunderProcess.run(
-                folder,
-                Duration.ofMinutes(3),
-                "run",
-                "--runtime",
-                "docker",
-                "--image",
-                "kafka=localhost:1/nowhere/kafka:0");
+        Map<String, String> environment = Map.of("TESTCONTAINERS_PULL_TIMEOUT", "1");
+        Ended ended;
+        try (SunderProcess sunder = SunderProcess.start(
+                folder, environment, "run", "--runtime", "docker", "--image", "kafka=localhost:1/nowhere/kafka:0")) {
+            ended = sunder.await(Duration.ofMinutes(3));
+        }
         assertEquals(ExitCode.HARNESS, ended.exitCode(), ended.output());
         for (String words : Arrays.asList(
                 "localhost:1/nowhere/kafka:0 is not present and cannot be pulled",

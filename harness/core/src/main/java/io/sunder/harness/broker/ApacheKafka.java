@@ -52,6 +52,12 @@ public sealed interface ApacheKafka extends JvmTarget {
         return line.find() ? Optional.of(line.group(1)) : Optional.empty();
     }
 
+    /** Returns the version in a file name such as {@code kafka_2.13-4.4.0.jar}; empty unless it is the server's jar. */
+    static Optional<String> serverVersion(String fileName) {
+        Matcher name = Home.SERVER.matcher(fileName);
+        return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
+    }
+
     /** Returns the jars of a kafka-clients release, or throws {@link ClusterException} if a download fails. */
     static List<Path> clients(String version, Path cacheDirectory, ClusterProgress progress) {
         String name = FetchedKafka.clientsName(version);
@@ -168,6 +174,10 @@ public sealed interface ApacheKafka extends JvmTarget {
     record Release(String version) implements ApacheKafka {
         private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+_-]*");
         private static final Pattern MAJOR_MINOR = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(\\..*|-.*)?");
+        private static final Pattern CONFLUENT = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})\\.[0-9-]+-(ccs|ce)");
+
+        /** Confluent Platform 7.N contains Kafka 3.N, and 8.N contains 4.N. Their patch numbers are unrelated. */
+        private static final int CONFLUENT_MAJOR_OFFSET = 4;
 
         public Release {
             if (!VERSION.matcher(version).matches()) {
@@ -219,10 +229,38 @@ public sealed interface ApacheKafka extends JvmTarget {
 
         /** Throws {@link ClusterException} if a node has logged another version, as it does in another release's image. */
         public void requireVersion(String logged, String node) {
-            if (!logged.equals(version)) {
-                throw new ClusterException("the target is " + this + ", but " + node + " runs Kafka " + logged
-                        + "; use an image of " + version + ", or the target kafka:" + logged);
+            if (!matches(logged)) {
+                throw new ClusterException(describeMismatch(logged, node));
             }
+        }
+
+        /** Returns whether a server's version is this release, or Confluent's build of the same minor release. */
+        public boolean matches(String actual) {
+            return actual.equals(version)
+                    || minorReleaseInConfluent(actual).filter(minor -> version.startsWith(minor + ".")).isPresent();
+        }
+
+        /** Returns the error message for a node or an image whose version does not match. */
+        public String describeMismatch(String actual, String subject) {
+            String fitting = minorReleaseInConfluent(actual).map(minor -> minor + ".0").orElse(actual);
+            return "the target is " + this + ", but " + subject + " runs Kafka " + actual + "; use an image of "
+                    + version + ", or the target kafka:" + fitting;
+        }
+
+        /** Returns the version of Confluent Platform with this minor release and the same patch number. */
+        public String confluentVersion() {
+            Matcher parts = MAJOR_MINOR.matcher(version);
+            return parts.matches()
+                    ? (Integer.parseInt(parts.group(1)) + CONFLUENT_MAJOR_OFFSET) + version.substring(parts.end(1))
+                    : version;
+        }
+
+        /** Returns {@code 4.0} for {@code 8.0.2-ccs}; empty if the version is not Confluent's. */
+        private static Optional<String> minorReleaseInConfluent(String actual) {
+            Matcher parts = CONFLUENT.matcher(actual);
+            return parts.matches()
+                    ? Optional.of((Integer.parseInt(parts.group(1)) - CONFLUENT_MAJOR_OFFSET) + "." + parts.group(2))
+                    : Optional.empty();
         }
 
         private static void requireKRaft(String version) {
@@ -252,7 +290,7 @@ public sealed interface ApacheKafka extends JvmTarget {
     /** A local build, in a directory that contains {@code libs/*.jar}. */
     record Home(Path directory) implements ApacheKafka {
         private static final Pattern SERVER =
-                Pattern.compile("kafka_2\\.[0-9]+-([0-9][^/]*)(?<!-sources|-javadoc|-test)\\.jar");
+                Pattern.compile("kafka_2\\.[0-9]+-([0-9][^/]*)(?<!-sources|-javadoc|-scaladoc|-test)\\.jar");
 
         private static final Pattern REMOTE_STORE = Pattern.compile("kafka-storage-[0-9].*-test(-fixtures)?\\.jar");
 
@@ -283,9 +321,7 @@ public sealed interface ApacheKafka extends JvmTarget {
         @Override
         public Optional<String> expectedVersion() {
             return jarsIn(directory.resolve("libs")).stream()
-                    .map(jar -> SERVER.matcher(jar.getFileName().toString()))
-                    .filter(Matcher::matches)
-                    .map(name -> name.group(1))
+                    .flatMap(jar -> serverVersion(jar.getFileName().toString()).stream())
                     .findFirst();
         }
 

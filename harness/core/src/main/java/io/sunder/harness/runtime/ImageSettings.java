@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
 import java.util.Map;
 import java.util.Optional;
@@ -8,11 +9,17 @@ import java.util.TreeMap;
 /**
  * The images that the user has named. The runtime selects the others.
  *
- * @param kafka the node image for Kafka
+ * @param kafka the node image for Kafka, which may contain {@link #VERSION} or {@link #CONFLUENT_VERSION}
  * @param targetBroker the node image for the built-in broker
  * @param toxiproxy the link engine image
  */
 public record ImageSettings(Optional<String> kafka, Optional<String> targetBroker, Optional<String> toxiproxy) {
+    /** The placeholder for the version of a Kafka release. */
+    public static final String VERSION = "{version}";
+
+    /** The placeholder for the corresponding version of Confluent Platform. */
+    public static final String CONFLUENT_VERSION = "{confluent-version}";
+
     private static final String KAFKA = "kafka";
     private static final String TARGET_BROKER = "target-broker";
     private static final String TOXIPROXY = "toxiproxy";
@@ -58,7 +65,19 @@ public record ImageSettings(Optional<String> kafka, Optional<String> targetBroke
 
     /** Returns the image named for the nodes of a target. */
     public Optional<String> nodes(Target target) {
+        if (target instanceof ApacheKafka.Release release) {
+            return kafka.map(image ->
+                    image.replace(VERSION, release.version()).replace(CONFLUENT_VERSION, release.confluentVersion()));
+        }
         return target.family().equals(KAFKA) ? kafka : targetBroker;
+    }
+
+    /** Returns the settings for an upgrade or a reference. A node image without a placeholder has only one target. */
+    public ImageSettings forOtherTargets() {
+        return new ImageSettings(
+                kafka.filter(image -> image.contains(VERSION) || image.contains(CONFLUENT_VERSION)),
+                Optional.empty(),
+                toxiproxy);
     }
 
     private static Optional<String> nonBlank(String name) {

@@ -40,14 +40,14 @@ public final class RuntimeOptions {
             names = "--image",
             paramLabel = "KIND=IMAGE",
             description =
-                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
+                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. {version} stands for the Kafka release. Default: the"
                             + " published images, or those built by 'sunder setup images'.")
     private List<NameValue> images = new ArrayList<>();
 
     @Option(
             names = "--ready-timeout",
             paramLabel = "TIME",
-            description = "How long a cluster or an application may take to start (default: 60s; for hunt, 2m).")
+            description = "How long an application may take to start, and a starting cluster may make no progress (default: 60s; for hunt, 2m).")
     private Optional<Duration> readyTimeout = Optional.empty();
 
     /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */

@@ -107,11 +107,12 @@ final class RollingInjection extends NodeInjection {
         Optional<String> versionLine = log.first(line -> line.contains(VERSION_LOG_PREFIX));
         boolean changed = now.equals(upgradeTarget.get()) && !now.equals(before);
         Optional<String> logged = versionLine.flatMap(ApacheKafka::loggedVersion);
-        if (now instanceof ApacheKafka.Release release) {
-            logged.ifPresent(version -> release.requireVersion(version, "node " + id));
-        }
         boolean agrees =
                 now.expectedVersion().isEmpty() || now.expectedVersion().equals(logged);
+        if (now instanceof ApacheKafka.Release release && logged.isPresent()) {
+            release.requireVersion(logged.get(), "node " + id);
+            agrees = true;
+        }
         return changed && agrees
                 ? Optional.of(" of " + now + ", previously " + before
                         + versionLine.map(line -> " (it logged: " + line + ")").orElse(""))

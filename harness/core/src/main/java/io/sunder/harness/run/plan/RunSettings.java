@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +36,7 @@ import java.util.stream.Collectors;
  * @param scenario the scenario, with command-line overrides applied
  * @param text the scenario's original YAML; saved in the run directory unless the scenario differs from it
  * @param store the directory that contains all runs
- * @param readyTimeout the maximum time to wait for the cluster to become ready
+ * @param readyTimeout how long the start of the cluster may make no progress
  * @param images the images that the user has named
  * @param jvmOptions additional options for the nodes' JVMs
  * @param simulation applies only if the runtime runs in a worker
@@ -95,7 +94,7 @@ public record RunSettings(
         properties.keySet().removeIf(name -> name.split("@", 2)[0].equals(BuiltInBroker.DEFECT_PROPERTY));
         Scenario other =
                 scenario.withTarget(target).withCluster(scenario.cluster().withProperties(properties));
-        ImageSettings kept = new ImageSettings(Optional.empty(), Optional.empty(), images.toxiproxy());
+        ImageSettings kept = images.forOtherTargets();
         return new RunSettings(other, text, store, engine, readyTimeout, runtime, kept, jvmOptions, simulation);
     }
 

@@ -41,13 +41,7 @@ public final class ApplicationImage {
      */
     public static ApplicationImage find(String image, Path shared, ClusterProgress progress) {
         DockerDaemon daemon = connect();
-        Optional<String> failure =
-                daemon.hasImage(image) ? Optional.empty() : ImagePull.attempt(daemon, image, progress);
-        if (failure.isPresent()) {
-            throw new ClusterException("the application's image " + image + " is not present and cannot be pulled: "
-                    + failure.get() + "; build it, or correct the workload's 'image'");
-        }
-        return new ApplicationImage(daemon, image, shared);
+        return new ApplicationImage(daemon, ImageFinder.pulling(daemon, progress).require(image), shared);
     }
 
     private static DockerDaemon connect() {

@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.function.IOConsumer;
@@ -87,7 +88,7 @@ public final class ImageBuilder {
     public List<String> build(
             List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean rebuildRuntime) {
         List<String> names = new ArrayList<>();
-        String baseImage = base.orElseGet(() -> java(rebuildRuntime, names));
+        String baseImage = base.map(ImageFinder.pulling(daemon, progress)::require).orElseGet(() -> java(rebuildRuntime, names::add));
         targets.forEach(target -> names.add(nodes(target, baseImage)));
         toxiproxy.ifPresent(program -> names.add(build(
                 Images.LOCAL_TOXIPROXY,
@@ -98,11 +99,12 @@ public final class ImageBuilder {
         return names;
     }
 
-    private String nodes(JvmTarget target, String baseImage) {
+    /** Builds the image of a target on one that the daemon has, and returns its name. */
+    String nodes(JvmTarget target, String baseImage) {
         progress.step("looking for the jars of " + target);
         List<ContextEntry> content = new ArrayList<>();
         target.jars(cache, progress).forEach(jar -> content.add(ContextEntry.file("jars/" + jar.getFileName(), jar)));
-        String steps = "COPY jars/ " + target.image().jars() + "/";
+        String steps = "USER 0:0\nCOPY jars/ " + target.image().jars() + "/";
         Optional<Path> classes = ClassDataArchive.classList(target, cache, progress);
         if (classes.isPresent()) {
             content.add(ContextEntry.file("classes", classes.get()));
@@ -131,7 +133,9 @@ public final class ImageBuilder {
         return "\"$(printf '%s:' " + directory + "/*.jar)\"";
     }
 
-    private String java(boolean rebuildRuntime, List<String> names) {
+    /** Returns the image of this machine's Java, or throws {@link ClusterException} if that cannot be built. */
+    String java(boolean rebuildRuntime, Consumer<String> onBuilt) {
+        JavaRuntime.requireRunsOn(daemon);
         String name = "sunder/java:" + System.getProperty("java.version").replaceAll("[^A-Za-z0-9_.-]", "-");
         if (!rebuildRuntime && daemon.hasImage(name)) {
             return name;
@@ -143,7 +147,7 @@ public final class ImageBuilder {
                 "scratch",
                 "COPY rootfs/ /\nENV PATH=" + PATH + " LANG=C.UTF-8",
                 JavaRuntime.build(directory)));
-        names.add(name);
+        onBuilt.accept(name);
         return name;
     }
 

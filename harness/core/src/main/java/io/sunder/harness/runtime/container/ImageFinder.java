@@ -26,26 +26,35 @@ import java.util.stream.Stream;
  * embedded link engine need only Java, and can use Kafka's image.
  */
 public final class ImageFinder {
-    private static final JvmTarget KAFKA = JvmTarget.parse("kafka");
+    static final JvmTarget KAFKA = JvmTarget.parse("kafka");
     private static final JvmTarget BUILT_IN = JvmTarget.parse("target-broker");
 
     private final DockerDaemon daemon;
-    /** Receives the progress of pulls; empty if nothing may be pulled. */
-    private final Optional<ClusterProgress> pulls;
+    private final ImageSource source;
 
-    private ImageFinder(DockerDaemon daemon, Optional<ClusterProgress> pulls) {
-        this.daemon = daemon;
-        this.pulls = pulls;
+    ImageFinder(ImageSource source) {
+        this.daemon = source.daemon();
+        this.source = source;
     }
 
     /** Returns a finder that pulls missing images. */
     public static ImageFinder pulling(DockerDaemon daemon, ClusterProgress progress) {
-        return new ImageFinder(daemon, Optional.of(progress));
+        return new ImageFinder(ImageSource.of(daemon, Optional.of(progress)));
     }
 
     /** Returns a finder that uses only the images that the daemon has. */
     public static ImageFinder withoutPulling(DockerDaemon daemon) {
-        return new ImageFinder(daemon, Optional.empty());
+        return new ImageFinder(ImageSource.of(daemon, Optional.empty()));
+    }
+
+    /**
+     * Returns the name under which the daemon has an image, after Testcontainers' name substitution and, if necessary, a
+     * pull. A locally built image keeps its name.
+     *
+     * @throws ClusterException with the reason if the image is not present and cannot be pulled
+     */
+    public String require(String image) {
+        return source.require(image, "");
     }
 
     /**
@@ -53,44 +62,44 @@ public final class ImageFinder {
      *
      * @param notes receives the reason if the embedded engine replaces a Toxiproxy that is unavailable
      * @throws ClusterException if an image is unavailable; the message explains how to build or name it
-     * @throws UnsupportedImageException if the images do not support the faults
+     * @throws UnsupportedImageException if an image does not contain its target, or does not support the faults
      */
     public Images find(ImageRequest request, Consumer<String> notes) {
         Target target = request.target();
-        boolean clocks = request.support().adjustableClocks();
-        Optional<String> own = target.file()
-                .map(this::ensureImagesOf)
-                .or(() -> named(request, notes).map(image -> ensurePresent(image, target.family())))
-                .map(image -> clocks && target.jvm().isPresent() ? firstWithClock(List.of(image)) : image);
-        boolean copiesJars = own.isEmpty()
+        boolean copiesJars = target.jvm().isPresent()
                 && target.family().equals(BUILT_IN.family())
+                && request.settings().nodes(target).isEmpty()
                 && !daemon.hasImage(BUILT_IN.image().local());
-        String nodes = own.orElseGet(() -> choose(
-                copiesJars
-                        ? javaImages(request.settings())
-                        : imagesOf(target.jvm().orElseThrow()),
-                clocks));
+        boolean clocks = request.support().adjustableClocks();
+        String nodes = target.file()
+                .map(this::ensureImagesOf)
+                .orElseGet(() -> choose(
+                        copiesJars ? javaImages(request.settings()) : candidates(target, request.settings(), notes),
+                        clocks));
         List<Path> jars = copiesJars ? BuiltInBroker.jars() : List.of();
 
-        Map<Target, String> others = new LinkedHashMap<>();
+        Map<Target, String> byTarget = new LinkedHashMap<>(Map.of(target, nodes));
+        ImageSettings general = request.settings().forOtherTargets();
         for (Target other : request.support().additionalTargets()) {
-            others.put(other, copiesJars ? nodes : choose(imagesOf(other.jvm().orElseThrow()), clocks));
+            byTarget.computeIfAbsent(other, any -> copiesJars ? nodes : choose(candidates(other, general, notes), clocks));
         }
+        Map<JvmTarget, String> directories = new LinkedHashMap<>();
+        byTarget.forEach((program, image) -> program.jvm().ifPresent(jvm ->
+                directories.put(jvm, copiesJars ? jvm.image().jars() : ImageJars.directory(daemon, jvm, image))));
         String engine = target.jvm().isPresent()
                 ? nodes
                 : javaImages(request.settings()).get(0);
-        return new Images(nodes, jars, others, engine, toxiproxy(request, nodes, notes));
+        return new Images(nodes, jars, byTarget, directories, engine, toxiproxy(request, nodes, notes));
     }
 
-    /** Returns the image that the user has named for the nodes. It cannot stand for the user's own build of Kafka. */
-    private static Optional<String> named(ImageRequest request, Consumer<String> notes) {
-        Target target = request.target();
-        Optional<String> image = request.settings().nodes(target);
-        if (target instanceof ApacheKafka.Home && image.isPresent()) {
-            notes.accept("the image " + image.get() + " is not used, because the target is " + target);
-            return Optional.empty();
+    /** Returns the present images for a target. A named image cannot stand for the user's own build of Kafka. */
+    private List<String> candidates(Target target, ImageSettings settings, Consumer<String> notes) {
+        Optional<String> named = settings.nodes(target);
+        if (named.isPresent() && !(target instanceof ApacheKafka.Home)) {
+            return List.of(ensurePresent(named.get(), target.family()));
         }
-        return image;
+        named.ifPresent(image -> notes.accept("the Kafka in " + image + " is not used, because the target is " + target));
+        return imagesOf(target.jvm().orElseThrow(), settings);
     }
 
     /** Ensures that the images of all nodes are present, and returns the broker image. */
@@ -106,7 +115,7 @@ public final class ImageFinder {
     }
 
     /** Returns the present images of a target in order of preference. If there is none, pulls or builds one. */
-    private List<String> imagesOf(JvmTarget target) {
+    private List<String> imagesOf(JvmTarget target, ImageSettings settings) {
         List<String> present = presentImagesOf(target);
         if (!present.isEmpty()) {
             return present;
@@ -114,33 +123,39 @@ public final class ImageFinder {
         return List.of(target.image()
                 .published()
                 .map(published -> ensurePresent(published, target.family()))
-                .orElseGet(() -> build(target)));
+                .orElseGet(() -> build(target, settings)));
     }
 
-    private String build(JvmTarget target) {
+    private String build(JvmTarget target, ImageSettings settings) {
         String image = target.image().local();
         ClusterProgress progress =
-                pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
-        new ImageBuilder(daemon, CacheDirectory.find(), progress)
-                .build(List.of(target), Optional.empty(), Optional.empty(), false);
+                source.progress().orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
+        ImageBuilder builder = new ImageBuilder(daemon, CacheDirectory.find(), progress);
+        String base;
+        try {
+            base = builder.java(false, name -> {});
+        } catch (ClusterException e) {
+            base = javaImages(settings).get(0);
+            progress.step("building on " + base + ", since this machine's Java cannot be put into an image");
+        }
+        builder.nodes(target, base);
         return image;
     }
 
     private List<String> presentImagesOf(JvmTarget target) {
         return Stream.concat(
-                        target.image().published().stream(),
-                        Stream.of(target.image().local()))
-                .filter(daemon::hasImage)
+                        target.image().published().flatMap(source::present).stream(),
+                        Stream.of(target.image().local()).filter(daemon::hasImage))
                 .toList();
     }
 
     /** Returns at least one present image that has Java, in order of preference. */
-    private List<String> javaImages(ImageSettings settings) {
+    List<String> javaImages(ImageSettings settings) {
         if (settings.kafka().isPresent()) {
-            return List.of(ensurePresent(settings.kafka().get(), KAFKA.family()));
+            return List.of(ensurePresent(settings.nodes(KAFKA).orElseThrow(), KAFKA.family()));
         }
         List<String> builtIn = presentImagesOf(BUILT_IN);
-        return builtIn.isEmpty() ? imagesOf(KAFKA) : builtIn;
+        return builtIn.isEmpty() ? imagesOf(KAFKA, settings) : builtIn;
     }
 
     private String choose(List<String> images, boolean clocks) {
@@ -168,25 +183,24 @@ public final class ImageFinder {
         if (request.engine().equals(Optional.of(EngineKind.EMBEDDED))) {
             return Optional.empty();
         }
-        boolean required = request.engine().isPresent();
-        return request.settings()
-                .toxiproxy()
-                .or(() -> presentToxiproxy(request.settings()))
-                .or(() -> required ? Optional.of(Images.TOXIPROXY) : Optional.empty())
-                .map(name -> ensurePresent(name, "toxiproxy"))
-                .or(() -> pullToxiproxy(request.target(), nodes, notes));
+        Optional<String> present = presentToxiproxy(request.settings());
+        Optional<String> named = request.settings().toxiproxy();
+        if (request.engine().isPresent() || named.isPresent()) {
+            return present.or(() -> Optional.of(ensurePresent(named.orElse(Images.TOXIPROXY), "toxiproxy")));
+        }
+        return present.or(() -> pullToxiproxy(request.target(), nodes, notes));
     }
 
     /** Returns the image of Toxiproxy that a run would use, if it is present. */
     public Optional<String> presentToxiproxy(ImageSettings settings) {
         return settings.toxiproxy().map(List::of).orElse(List.of(Images.TOXIPROXY, Images.LOCAL_TOXIPROXY)).stream()
-                .filter(daemon::hasImage)
+                .flatMap(image -> source.present(image).stream())
                 .findFirst();
     }
 
     /** Pulls Toxiproxy if that is possible. A user who has built the image of a release probably has no registry. */
     private Optional<String> pullToxiproxy(Target target, String nodes, Consumer<String> notes) {
-        if (pulls.isEmpty()
+        if (source.progress().isEmpty()
                 || target.jvm()
                         .map(JvmTarget::image)
                         .filter(image ->
@@ -194,28 +208,24 @@ public final class ImageFinder {
                         .isPresent()) {
             return Optional.empty();
         }
-        Optional<String> failure = ImagePull.attempt(daemon, Images.TOXIPROXY, pulls.get());
-        failure.ifPresent(reason -> notes.accept(
-                "the links use the embedded engine: " + Images.TOXIPROXY + " cannot be pulled: " + reason));
-        return failure.isEmpty() ? Optional.of(Images.TOXIPROXY) : Optional.empty();
+        String advice = "; name a mirror with --image toxiproxy=IMAGE, or skip the pull with --toxiproxy embedded";
+        try {
+            return Optional.of(source.withoutRetries().require(Images.TOXIPROXY, advice));
+        } catch (ClusterException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            notes.accept("the links use the embedded engine: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** Takes the key under which the user can name another image; empty for an image of a target file. */
     private String ensurePresent(String image, String key) {
-        if (daemon.hasImage(image)) {
-            return image;
-        }
-        ClusterProgress progress =
-                pulls.orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
-        Optional<String> failure = ImagePull.attempt(daemon, image, progress);
-        if (failure.isPresent()) {
-            throw new ClusterException("the image " + image + " is not present and cannot be pulled: " + failure.get()
-                    + (key.isEmpty()
-                            ? "\n        name another in the target file"
-                            : "\n        build images without a registry: sunder setup images"
-                                    + "\n        or name a local image:           --image " + key + "=IMAGE")
-                    + "\n        or run without containers:       --runtime process");
-        }
-        return image;
+        String another = key.isEmpty()
+                ? "\n        name another in the target file"
+                : "\n        build images without a registry: sunder setup images"
+                        + "\n        or name a local image:           --image " + key + "=IMAGE";
+        return source.require(image, another + "\n        or run without containers:       --runtime process");
     }
 }

@@ -5,19 +5,21 @@ import io.sunder.harness.broker.Target;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The images of a run. All are present on the daemon.
+ * The images of a run. The daemon has all of them under these names, which are not substituted again.
  *
  * @param nodes the node image
  * @param nodeJars the jars to copy into the nodes' containers; empty if the image has them
- * @param additional the images of targets that nodes may switch to
+ * @param byTarget the node image of each target, including those that nodes may switch to
+ * @param jarDirectories the directory of each target's jars in its image
  * @param engine the image in which Sunder's link engine runs
  * @param toxiproxy the image of the real Toxiproxy; empty if the engine injects all faults
  */
 public record Images(
-        String nodes, List<Path> nodeJars, Map<Target, String> additional, String engine, Optional<String> toxiproxy) {
+        String nodes, List<Path> nodeJars, Map<Target, String> byTarget, Map<JvmTarget, String> jarDirectories, String engine, Optional<String> toxiproxy) {
     /** The official Toxiproxy image. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 
@@ -29,17 +31,18 @@ public record Images(
 
     public Images {
         nodeJars = List.copyOf(nodeJars);
-        additional = Map.copyOf(additional);
+        byTarget = Map.copyOf(byTarget);
+        jarDirectories = Map.copyOf(jarDirectories);
     }
 
     /** Returns the node image for a target. */
     public String nodes(Target program) {
-        return additional.getOrDefault(program, nodes);
+        return byTarget.getOrDefault(program, nodes);
     }
 
     /** Returns the directory of a target's jars in its image. */
     String jars(JvmTarget program) {
-        return program.image().jars();
+        return Objects.requireNonNull(jarDirectories.get(program));
     }
 
     /** Returns a description such as {@code nodes apache/kafka:4.4.0, links embedded engine in apache/kafka:4.4.0}. */

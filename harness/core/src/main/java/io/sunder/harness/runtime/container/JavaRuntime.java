@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.container;
 
+import com.github.dockerjava.api.DockerClient;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.runtime.container.ImageBuilder.ContextEntry;
@@ -56,7 +57,6 @@ final class JavaRuntime {
      * @throws ClusterException if the runtime cannot be built on this machine
      */
     static List<ContextEntry> build(Path directory) {
-        requireLinux();
         try {
             Path java = directory.resolve("java");
             jlink(java);
@@ -80,9 +80,12 @@ final class JavaRuntime {
         }
     }
 
-    private static void requireLinux() {
-        if (!System.getProperty("os.name").equals("Linux")) {
-            throw new ClusterException("this system's Java does not run in Linux containers; build on an image that has"
+    /** Throws {@link ClusterException} unless the daemon's containers have this machine's system and architecture. */
+    static void requireRunsOn(DockerDaemon daemon) {
+        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        if (!System.getProperty("os.name").equals("Linux")
+                || !architecture.equals(daemon.call("describe itself", DockerClient::versionCmd).getArch())) {
+            throw new ClusterException("this system's Java does not run in the engine's containers; build on an image that has"
                     + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:17-jre)");
         }
     }

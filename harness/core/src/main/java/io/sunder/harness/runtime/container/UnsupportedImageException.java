@@ -2,7 +2,7 @@ package io.sunder.harness.runtime.container;
 
 import io.sunder.histories.history.SunderException;
 
-/** A fault cannot be injected or witnessed with the available images. Nothing has been started. */
+/** The available images do not contain the target, or do not support a fault. Nothing has been started. */
 public final class UnsupportedImageException extends SunderException {
     private static final long serialVersionUID = 1L;
 

@@ -34,6 +34,17 @@ class ImageSettingsTest {
     }
 
     @Test
+    void onlyAnImageWithAPlaceholderServesOtherReleases() {
+        assertEquals(Optional.of("s:0.47-kafka-3.9.1"), ofOtherRelease("s:0.47-kafka-{version}"));
+        assertEquals(Optional.of("cp:7.9.1"), ofOtherRelease("cp:{confluent-version}"));
+        assertEquals(Optional.empty(), ofOtherRelease("mine:1"));
+    }
+
+    private static Optional<String> ofOtherRelease(String image) {
+        return ImageSettings.of(Map.of("SUNDER_IMAGE_KAFKA", image)).forOtherTargets().nodes(Target.parse("kafka:3.9.1"));
+    }
+
+    @Test
     void otherKindsAndEmptyNamesAreRefused() {
         assertThrows(
                 IllegalArgumentException.class, () -> ImageSettings.of(Map.of("zookeeper", "z"), Map.of(), Map.of()));
