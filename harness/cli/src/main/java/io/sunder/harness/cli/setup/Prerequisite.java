@@ -2,11 +2,14 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.container.ContainerCheck;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
 import io.sunder.harness.runtime.container.Images;
+import io.sunder.harness.runtime.container.UnsupportedImageException;
 import io.sunder.histories.history.IoReason;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
@@ -152,17 +155,38 @@ public record Prerequisite(Grade grade, String subject, String description) {
     /** Checks the requirements of {@code --runtime docker}, which runs on local processes do not need. */
     private static List<Prerequisite> docker() {
         try {
-            return docker(DockerDaemon.connect(), ImageSettings.of(System.getenv()));
+            DockerDaemon daemon = DockerDaemon.connect();
+            ImageSettings settings = ImageSettings.of(System.getenv());
+            List<Prerequisite> all = new ArrayList<>(List.of(container(daemon, settings), engineMemory(daemon)));
+            all.addAll(images(daemon, settings));
+            return all;
         } catch (ClusterException e) {
             return List.of(optional("docker", reason(e)));
         }
     }
 
+    private static Prerequisite container(DockerDaemon daemon, ImageSettings settings) {
+        try {
+            ContainerCheck.run(daemon, settings, System.err::println);
+            return ok("docker", daemon.version() + " is reachable, and a container responded on " + daemon.host());
+        } catch (ClusterException e) {
+            Grade grade = Runtimes.byDefault().mayUseImages() ? Grade.MISSING : Grade.OPTIONAL;
+            return new Prerequisite(grade, "docker", daemon.version() + " is reachable, but " + reason(e));
+        }
+    }
+
+    static Prerequisite engineMemory(DockerDaemon daemon) {
+        long total = daemon.memoryBytes();
+        String details = String.format(Locale.ROOT, "%.1f GiB of memory for containers", (double) total / GIB);
+        return total >= MIN_MEMORY_BYTES
+                ? ok("engine", details)
+                : optional("engine", details + "; three brokers and their links need about 3 GiB: raise the engine's limit");
+    }
+
     /** Checks the images of a daemon that is reachable. */
-    public static List<Prerequisite> docker(DockerDaemon daemon, ImageSettings settings) {
+    static List<Prerequisite> images(DockerDaemon daemon, ImageSettings settings) {
         ImageFinder finder = ImageFinder.withoutPulling(daemon);
         List<Prerequisite> requirements = new ArrayList<>();
-        requirements.add(ok("docker", daemon.version() + " is reachable; --runtime docker can use it"));
         Prerequisite kafka = images(finder, settings, "images", "kafka");
         requirements.add(kafka);
         // The built-in broker can use Kafka's image, so both may lack the same one.
@@ -186,6 +210,8 @@ public record Prerequisite(Grade grade, String subject, String description) {
                     name,
                     finder.find(ImageRequest.of(JvmTarget.parse(target), settings), note -> {})
                             .describe());
+        } catch (UnsupportedImageException e) {
+            return optional(name, String.valueOf(e.getMessage()));
         } catch (ClusterException e) {
             return optional(
                     name,

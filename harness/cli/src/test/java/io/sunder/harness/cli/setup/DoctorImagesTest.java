@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorImagesTest {
     private static final String KAFKA = "apache/kafka:4.4.0";
@@ -28,9 +30,17 @@ class DoctorImagesTest {
         assertThat(requests).noneMatch(request -> request.contains("/images/create?"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, OPTIONAL", "4, OK"})
+    void checksTheMemoryOfTheEngine(long gib, Prerequisite.Grade grade) throws IOException {
+        try (FakeDaemon fake = new FakeDaemon(request -> new Reply(200, "{\"MemTotal\":" + (gib << 30) + "}"))) {
+            assertThat(Prerequisite.engineMemory(fake.daemon(0)).grade()).isEqualTo(grade);
+        }
+    }
+
     private String doctor(Set<String> images) throws IOException {
         try (FakeDaemon fake = new FakeDaemon(request -> reply(request, images))) {
-            return Prerequisite.docker(fake.daemon(0), ImageSettings.none()).toString();
+            return Prerequisite.images(fake.daemon(0), ImageSettings.none()).toString();
         }
     }
 

@@ -176,6 +176,11 @@ public final class DockerDaemon {
         return version;
     }
 
+    /** Returns the memory that all containers share. A desktop engine has only that of its virtual machine. */
+    public long memoryBytes() {
+        return Objects.requireNonNullElse(call("describe itself", DockerClient::infoCmd).getMemTotal(), 0L);
+    }
+
     /** Returns the host on which the harness reaches the ports of containers. */
     public String host() {
         return host;

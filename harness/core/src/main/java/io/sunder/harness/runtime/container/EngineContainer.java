@@ -66,7 +66,7 @@ final class EngineContainer {
                 .withCreateContainerCmdModifier(command -> container.adopt(proxy.name(), RunContainer.hostConfig(command)))
                 .start();
         EngineAddress proxyApi = new EngineAddress(proxy.hostAddress(API_PORT), "");
-        if (!awaitApi(proxyApi, () -> !proxy.isRunning())) {
+        if (!awaitApi(proxyApi, READY_TIMEOUT, () -> !proxy.isRunning())) {
             throw new ClusterException("Toxiproxy of the image " + image + " has exited: " + proxy.getLogs());
         }
         return new RealToxiproxy(proxyApi.socket(), address, "");
@@ -74,7 +74,11 @@ final class EngineContainer {
 
     /** Waits until the API responds. */
     void awaitReady() {
-        if (!awaitApi(api, () -> process.exitStatus().isPresent())) {
+        awaitReady(READY_TIMEOUT);
+    }
+
+    void awaitReady(Duration timeout) {
+        if (!awaitApi(api, timeout, () -> process.exitStatus().isPresent())) {
             throw new ClusterException("the link engine in container " + container.name()
                     + " has exited (it needs an image with Java 17 or later): "
                     + output.toString(StandardCharsets.UTF_8).strip());
@@ -82,9 +86,9 @@ final class EngineContainer {
     }
 
     /** Returns false if the server has exited. */
-    private static boolean awaitApi(EngineAddress api, BooleanSupplier exited) {
+    private static boolean awaitApi(EngineAddress api, Duration timeout, BooleanSupplier exited) {
         BooleanSupplier settled = () -> responds(api) || exited.getAsBoolean();
-        if (!Deadline.after(READY_TIMEOUT).await(settled, POLL_INTERVAL, "waiting for a link engine")) {
+        if (!Deadline.after(timeout).await(settled, POLL_INTERVAL, "waiting for a link engine")) {
             throw new ClusterException("a container does not respond at " + api + "; if its ports are mapped on"
                     + " another host, set " + DockerDaemon.HOST_OVERRIDE + " to that host");
         }
