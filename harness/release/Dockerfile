@@ -1,4 +1,4 @@
-# Sunder's images. Build them in the directory of an unpacked release:
+# Sunder's images, for Kubernetes and CI jobs. Build them in the directory of an unpacked release:
 #   docker build -t sunder/sunder .
 #   docker build -t sunder/target-broker --target broker .
 
