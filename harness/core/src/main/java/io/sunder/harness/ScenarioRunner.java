@@ -4,6 +4,7 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.phase.RunListener;
 import io.sunder.harness.run.phase.ScheduleEnd;
 import io.sunder.harness.run.plan.ExternalClients;
@@ -70,7 +71,9 @@ public final class ScenarioRunner {
      */
     public RunResult execute(Instant now, RunListener listener) throws InterruptedException {
         Validation.require(settings);
-        settings.runtime().prepare(console);
+        if (settings.scenario().startsNodes()) {
+            settings.runtime().prepare(console);
+        }
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), now);
         console.print("run       " + directory.path());

@@ -138,7 +138,7 @@ final class CampaignCommand implements Callable<Integer> {
 
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
-            runtime.orDefault().prepare(console);
+            campaign.prepareWith(needed -> needed.prepare(console));
             CampaignReport report = campaign.run(
                     new TrialRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
@@ -149,13 +149,13 @@ final class CampaignCommand implements Callable<Integer> {
 
     private RunSettings settings(String source, String text, Path store) {
         Scenario scenario = overrides.applyTo(overrides.parse(source, text));
-        RunSettings settings = runtime.settings(scenario, text, store);
         try {
+            RunSettings settings = runtime.settings(scenario, text, store);
             settings.cluster();
+            return settings;
         } catch (IllegalArgumentException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }
-        return settings;
     }
 
     /** Returns the options given to one command that the other also has, with their values and without secrets. */

@@ -16,6 +16,8 @@ import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.crash.CrashSweep;
@@ -56,7 +58,7 @@ import picocli.CommandLine.Parameters;
             "  sunder replay store/quickstart/20261202T165412.878Z --times 20",
             "  sunder replay latest --log-level debug",
             "  sunder replay latest --crash-points",
-            "  sunder replay latest --runtime process --times 5",
+            "  sunder replay latest --runtime docker --times 5",
             "  sunder replay latest --times 20 --target kafka:4.3.1,kafka:4.4.0,kafka-home:fixed",
             "  sunder replay latest --times 10 --json | jq .reproduced.rate",
             "",
@@ -288,7 +290,9 @@ final class ReplayCommand implements Callable<Integer> {
         SavedRun open() {
             SavedRun saved =
                     SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
-            return saved.with(runtime.choice());
+            RuntimeChoice choice = runtime.choice();
+            return saved.with(choice.on(choice.runtime()
+                    .orElseGet(() -> Runtimes.forRepeating(saved.runtime(), saved.schedule().concrete()))));
         }
 
         /** Prepares the runtime, and says how the trials will differ from the run. */
@@ -299,7 +303,9 @@ final class ReplayCommand implements Callable<Integer> {
             }
             saved.omittedFaults()
                     .forEach(id -> console.note("the fault '" + id + "' is omitted: only a simulation can inject it"));
-            saved.runtime().prepare(console);
+            if (saved.schedule().concrete().startsNodes()) {
+                saved.runtime().prepare(console);
+            }
         }
     }
 }

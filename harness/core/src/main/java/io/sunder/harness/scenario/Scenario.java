@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.ClusterNames;
@@ -205,6 +206,11 @@ public record Scenario(
     /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
     public String expect() {
         return expected.verdict();
+    }
+
+    /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */
+    public boolean startsNodes() {
+        return Target.parse(target()).existingCluster().isEmpty();
     }
 
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */

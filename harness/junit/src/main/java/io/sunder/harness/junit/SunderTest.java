@@ -38,11 +38,12 @@ public @interface SunderTest {
     String target() default "";
 
     /**
-     * Where nodes run: {@code process}, {@code docker}, {@code auto} or {@code simulation}, as for {@code sunder run}. A
+     * Where nodes run: {@code process}, {@code docker} or {@code simulation}, as for {@code sunder run}. Defaults to
+     * processes where they work, and otherwise to containers, which need Testcontainers among the dependencies. A
      * simulation runs the {@link #scenario} or the {@link #settings} in full before the test method, whose only
      * parameter from Sunder may be {@link Run}. It needs the system property {@code sunder.home}.
      */
-    String runtime() default "process";
+    String runtime() default "";
 
     /** The number of brokers. Defaults to the scenario's, or 3. */
     int brokers() default 0;

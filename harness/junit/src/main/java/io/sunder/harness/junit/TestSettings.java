@@ -62,15 +62,16 @@ final class TestSettings {
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));
         }
+        String runtime = parameter.apply("sunder.runtime").orElse(annotation.runtime());
         RuntimeChoice choice = new RuntimeChoice(
-                Optional.of(Runtimes.named(parameter.apply("sunder.runtime").orElse(annotation.runtime()))),
+                Optional.of(runtime.isEmpty() ? Runtimes.byDefault(scenario) : Runtimes.named(runtime)),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
                 images,
                 Optional.empty());
         if (choice.orDefault().mayUseImages()
                 && TestSettings.class.getResource("/org/testcontainers/DockerClientFactory.class") == null) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
-                    + " runs in containers; add org.testcontainers:testcontainers 2 to the test dependencies");
+                    + " runs in containers on this machine; add org.testcontainers:testcontainers 2 to the test dependencies");
         }
         return choice.settings(
                 scenario,

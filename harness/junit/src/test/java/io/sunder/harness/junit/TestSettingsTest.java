@@ -85,14 +85,14 @@ class TestSettingsTest {
                         .seed());
     }
 
-    @SunderTest(runtime = "auto")
-    private static final class Auto {}
+    @SunderTest(runtime = "simulation")
+    private static final class InSimulation {}
 
     @Test
     void theAnnotationOrAParameterSelectsTheRuntime() {
-        assertEquals(Runtimes.named("process"), runtime(Plain.class, Map.of()));
-        assertEquals(Runtimes.named("auto"), runtime(Auto.class, Map.of()));
-        assertEquals(Runtimes.named("docker"), runtime(Auto.class, Map.of("sunder.runtime", "docker")));
+        assertEquals(Runtimes.byDefault(), runtime(Plain.class, Map.of()));
+        assertEquals(Runtimes.named("simulation"), runtime(InSimulation.class, Map.of()));
+        assertEquals(Runtimes.named("docker"), runtime(InSimulation.class, Map.of("sunder.runtime", "docker")));
         assertThrows(IllegalArgumentException.class, () -> runtime(Plain.class, Map.of("sunder.runtime", "podman")));
     }
 

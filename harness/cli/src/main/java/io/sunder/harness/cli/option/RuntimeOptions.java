@@ -21,10 +21,9 @@ public final class RuntimeOptions {
     @Option(
             names = "--runtime",
             paramLabel = "RUNTIME",
-            description = "Where nodes run: process (local processes), docker (containers), auto (containers if"
-                    + " Docker is reachable and has the images, otherwise processes), or simulation (one JVM in virtual"
-                    + " time, which a seed replays exactly; needs a JDK 25). Default: process; for hunt, simulation if it is"
-                    + " possible; for replay and shrink, as in the run.")
+            description = "Where nodes run: process (local processes; needs Linux), docker (containers), or simulation"
+                    + " (one JVM in virtual time, which a seed replays exactly). Default: process where it works,"
+                    + " otherwise docker; for hunt, simulation if it is possible; for replay and shrink, as in the run.")
     private Optional<ClusterRuntime> runtime = Optional.empty();
 
     @Option(
@@ -40,7 +39,7 @@ public final class RuntimeOptions {
             names = "--image",
             paramLabel = "KIND=IMAGE",
             description =
-                    "The image for kafka, target-broker or toxiproxy, with --runtime docker; may be repeated. Default: the"
+                    "The image for kafka, target-broker or toxiproxy, in containers; may be repeated. Default: the"
                             + " published images, or those built by 'sunder setup images'.")
     private List<NameValue> images = new ArrayList<>();
 

@@ -3,6 +3,7 @@ package io.sunder.harness.search.campaign;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.summary.CampaignPlan;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +57,7 @@ public final class Campaign {
     private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
     private Optional<Path> compareWith = Optional.empty();
     private List<String> runOptions = List.of();
+    private Consumer<ClusterRuntime> preparation = runtime -> {};
     private RunConfigurer configurer = (source, text, store) -> new RunSettings(
             ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
 
@@ -72,7 +75,7 @@ public final class Campaign {
     }
 
     /**
-     * Creates a campaign that runs its scenarios as they are written, one at a time, on local processes.
+     * Creates a campaign that runs its scenarios as they are written, one at a time, on the default runtime.
      *
      * @param sources scenario files, directories of them, or names from the library
      * @param directory receives results, summaries, and the runs that did not end as expected
@@ -148,6 +151,12 @@ public final class Campaign {
         return this;
     }
 
+    /** Sets what is done before the first run with each runtime that has to start nodes. */
+    public Campaign prepareWith(Consumer<ClusterRuntime> preparation) {
+        this.preparation = preparation;
+        return this;
+    }
+
     /**
      * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
      *
@@ -162,6 +171,7 @@ public final class Campaign {
             throw new UsageException("shard " + shard + " has no case to run; use fewer shards or more seeds");
         }
         Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
+        scenarios.runtimes().forEach(preparation);
         try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);

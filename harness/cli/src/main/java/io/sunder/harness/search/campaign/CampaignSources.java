@@ -6,6 +6,7 @@ import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -92,6 +93,15 @@ final class CampaignSources {
             programs.add("the nodes' image");
         }
         return programs;
+    }
+
+    /** Returns the runtimes that have to start nodes. */
+    Stream<ClusterRuntime> runtimes() {
+        return byName.values().stream()
+                .map(Source::settings)
+                .filter(settings -> settings.scenario().startsNodes())
+                .map(RunSettings::runtime)
+                .distinct();
     }
 
     Trial trial(CampaignCase planned) {

@@ -42,8 +42,8 @@ record CrashTrials(SavedRun run, Path store, String builds) {
         return run.runtime().replaysExactly();
     }
 
-    CrashTrials forConfirmation() {
-        return new CrashTrials(run.on(Runtimes.forConfirmation()), store, builds);
+    CrashTrials byDefault() {
+        return new CrashTrials(run.on(Runtimes.byDefault()), store, builds);
     }
 
     /** Returns whether a crash can be placed at a point. Outside a simulation, that takes a request that triggers see. */

@@ -29,7 +29,7 @@ public final class ConfirmationTrials {
      */
     public String confirm(Path directory, Symptom symptom) throws InterruptedException {
         try {
-            SavedRun run = SavedRun.open(directory.toString(), directory).on(Runtimes.forConfirmation());
+            SavedRun run = SavedRun.open(directory.toString(), directory).on(Runtimes.byDefault());
             List<TrialResult> replays = replay(run.trial(run.scenario(false), directory.resolve(nodes())), symptom);
             Proportion rate = symptom.rate(replays);
             run.recordConfirmation(symptom, rate);
@@ -68,13 +68,13 @@ public final class ConfirmationTrials {
     }
 
     private static String nodes() {
-        return Runtimes.forConfirmation().nodes();
+        return Runtimes.byDefault().nodes();
     }
 
     static String describe(Proportion rate, List<TrialResult> replays, List<String> omittedFaults) {
         if (replays.isEmpty()) {
             return "not tried on " + nodes() + ", because the hunt ended; use sunder replay --runtime "
-                    + Runtimes.forConfirmation().name();
+                    + Runtimes.byDefault().name();
         }
         if (rate.trials() == 0) {
             return "no replay on " + nodes() + " reached a verdict: "

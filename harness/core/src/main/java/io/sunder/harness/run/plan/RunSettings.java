@@ -79,7 +79,7 @@ public record RunSettings(
 
     /** Creates settings for the default runtime. */
     public RunSettings(Scenario scenario, String text, Path store, LinkEngine engine, Duration readyTimeout) {
-        this(scenario, text, store, engine, readyTimeout, Runtimes.byDefault(), ImageSettings.none());
+        this(scenario, text, store, engine, readyTimeout, Runtimes.byDefault(scenario), ImageSettings.none());
     }
 
     /** Returns these settings for another scenario and its YAML. */

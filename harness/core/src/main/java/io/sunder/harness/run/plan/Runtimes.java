@@ -4,32 +4,37 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.container.ContainerRuntime;
 import io.sunder.harness.runtime.process.ProcessRuntime;
 import io.sunder.harness.runtime.simulation.SimulationRuntime;
+import io.sunder.harness.scenario.Scenario;
 import java.util.List;
-import java.util.Optional;
 
 /** The registry of runtimes. Other code gets one by its name or for a purpose, and reads its properties. */
 public final class Runtimes {
 
     private static final ClusterRuntime PROCESS = new ProcessRuntime();
     private static final ClusterRuntime SIMULATION = new SimulationRuntime();
-    private static final List<ClusterRuntime> ALL = List.of(
-            PROCESS, new ContainerRuntime(Optional.empty()), new ContainerRuntime(Optional.of(PROCESS)), SIMULATION);
+    private static final ClusterRuntime CONTAINERS = new ContainerRuntime();
+    private static final List<ClusterRuntime> ALL = List.of(PROCESS, CONTAINERS, SIMULATION);
 
     private Runtimes() {}
 
-    /** Returns the runtime of a run for which the user has named none. */
+    /** Returns where real nodes run unless the user chooses: as processes where they work, otherwise in containers. */
     public static ClusterRuntime byDefault() {
-        return PROCESS;
+        return ProcessRuntime.obstacle().isEmpty() ? PROCESS : CONTAINERS;
+    }
+
+    /** Returns the default for a scenario. An existing cluster needs only local links, which work on any machine. */
+    public static ClusterRuntime byDefault(Scenario scenario) {
+        return scenario.startsNodes() ? byDefault() : PROCESS;
+    }
+
+    /** Returns the runtime that repeats a saved run, which may be from a machine that could run processes. */
+    public static ClusterRuntime forRepeating(ClusterRuntime recorded, Scenario scenario) {
+        return recorded.equals(PROCESS) ? byDefault(scenario) : recorded;
     }
 
     /** Returns whether a command line can omit a runtime. */
     public static boolean isDefault(ClusterRuntime runtime) {
         return runtime.equals(byDefault());
-    }
-
-    /** Returns the runtime on whose real nodes a simulated finding is confirmed. */
-    public static ClusterRuntime forConfirmation() {
-        return PROCESS;
     }
 
     /** Returns the runtime that replays exactly, which searches prefer. */

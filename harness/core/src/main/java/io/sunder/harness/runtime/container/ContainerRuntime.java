@@ -9,30 +9,23 @@ import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.LinkedCluster;
+import io.sunder.harness.runtime.process.ProcessRuntime;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Runs the nodes and their link engines in containers. */
 public final class ContainerRuntime implements ClusterRuntime {
 
-    private final Optional<ClusterRuntime> fallback;
-
     /** A daemon, and the images of a run, all of which are present there. */
     private record Plan(DockerDaemon daemon, Images images) {}
 
-    /** With a fallback, containers are used only if a daemon is available and already has the images. */
-    public ContainerRuntime(Optional<ClusterRuntime> fallback) {
-        this.fallback = fallback;
-    }
-
     @Override
     public String name() {
-        return fallback.isPresent() ? "auto" : "docker";
+        return "docker";
     }
 
     @Override
     public String nodes() {
-        return fallback.isPresent() ? "real nodes" : "containers";
+        return "containers";
     }
 
     @Override
@@ -51,39 +44,41 @@ public final class ContainerRuntime implements ClusterRuntime {
     }
 
     @Override
-    public LinkedCluster create(ClusterRequest request) {
-        if (fallback.isEmpty() || request.engine() instanceof LinkEngine.Container) {
-            return inContainers(request, required(request));
-        }
-        Plan plan;
+    public void prepare(Console console) {
+        Optional<String> obstacle = ProcessRuntime.obstacle();
         try {
-            plan = connect(request, ImageFinder::withoutPulling, ", since a daemon is available and has these images");
-        } catch (ClusterException | UnsupportedImageException e) {
-            String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            request.console().print("runtime   " + fallback.get().name() + ", since " + reason);
-            return fallback.get().create(request);
+            DockerDaemon.connect();
+        } catch (ClusterException e) {
+            if (obstacle.isEmpty()) {
+                throw e;
+            }
+            throw new ClusterException(
+                    e.getMessage() + "\n        this machine needs a container engine, because " + obstacle.get()
+                            + "\n        if it has none, install Docker Desktop, Colima or Podman",
+                    e);
         }
-        return inContainers(request, plan);
+        obstacle.ifPresent(reason -> console.print("nodes     in containers, because " + reason));
     }
 
-    private static Plan required(ClusterRequest request) {
+    @Override
+    public LinkedCluster create(ClusterRequest request) {
         try {
-            return connect(request, daemon -> ImageFinder.pulling(daemon, request.console()::progress), "");
+            return inContainers(request, connect(request));
         } catch (UnsupportedImageException e) {
             throw new ScenarioException(request.scenario(), "cannot be run in containers: " + e.getMessage());
         }
     }
 
-    /** Connects to the daemon, finds the images, and prints the choice followed by {@code reason}. */
-    private static Plan connect(ClusterRequest request, Function<DockerDaemon, ImageFinder> finder, String reason) {
+    /** Connects to the daemon, finds the images, and prints the choice. */
+    private static Plan connect(ClusterRequest request) {
         ClusterSpec spec = request.spec();
         Console console = request.console();
         ImageRequest needed = new ImageRequest(
                 spec.target(), spec.faultSupport(), request.engine().inContainers(), request.images());
         DockerDaemon daemon = DockerDaemon.connect();
         daemon.requireConsentToPublish(System.getenv());
-        Images images = finder.apply(daemon).find(needed, console::note);
-        console.print("runtime   docker: " + daemon.version() + ", " + images.describe() + reason);
+        Images images = ImageFinder.pulling(daemon, console::progress).find(needed, console::note);
+        console.print("runtime   docker: " + daemon.version() + ", " + images.describe());
         if (daemon.publishesOnAllAddresses()) {
             console.note("the ports of the brokers and the link engines are open on all addresses of "
                     + daemon.host());

@@ -35,7 +35,7 @@ record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket 
     private static final int BASE_PORT_ATTEMPTS = 20;
 
     /** A loopback address outside the range of every cluster. */
-    private static final InetAddress UNUSED = LoopbackAddresses.address(254, 255, 254);
+    static final InetAddress UNUSED = LoopbackAddresses.address(254, 255, 254);
 
     /**
      * Claims the first free number. Uses the default ports unless a wildcard listener occupies them.
@@ -79,7 +79,6 @@ record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket 
         nodes.ports()
                 .forEach((node, ports) -> ports.forEach(port -> port.fixed().ifPresent(number -> {
                     if (isInUse(new InetSocketAddress(UNUSED, number))) {
-                        requireLoopback();
                         throw new ClusterException(node + " must listen on port " + number
                                 + ", which is in use or privileged; stop the process that listens there,"
                                 + " or remove 'port' from the target file and pass ${port} to the program");
@@ -99,7 +98,6 @@ record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket 
             if (busy.isEmpty()) {
                 return firstPort;
             }
-            requireLoopback();
             conflicts.add("a process listens on the wildcard address: " + busy.get());
         }
         throw new ClusterException("found no 4 consecutive free ports from " + firstBasePort + " in steps of "
@@ -163,16 +161,6 @@ record AddressClaim(LoopbackAddresses addresses, FileChannel lock, ServerSocket 
     /** Returns whether the address cannot be bound. */
     static boolean isInUse(InetSocketAddress address) {
         return firstBusy(List.of(address)).isPresent();
-    }
-
-    /** By default, the loopback interface on macOS has only 127.0.0.1. */
-    private static void requireLoopback() {
-        if (isInUse(new InetSocketAddress(UNUSED, 0))) {
-            throw new ClusterException(
-                    "this machine's loopback interface does not have the address " + UNUSED.getHostAddress()
-                            + "; clusters as local processes need all of 127.0.0.0/8 (on macOS each address must be added with"
-                            + " 'ifconfig lo0 alias'), or use the docker runtime");
-        }
     }
 
     private static void close(Closeable resource) {

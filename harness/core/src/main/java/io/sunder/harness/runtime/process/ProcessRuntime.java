@@ -1,13 +1,40 @@
 package io.sunder.harness.runtime.process;
 
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.LinkedCluster;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Runs the nodes as local processes. */
 public final class ProcessRuntime implements ClusterRuntime {
+
+    /** Probes on first use, because a simulation also loads this runtime, and must not open a socket for it. */
+    private static final class Host {
+        static final Optional<String> OBSTACLE = obstacle(AddressClaim.UNUSED, Path.of("/proc/net/tcp"));
+    }
+
+    /** Returns why this machine cannot run nodes as processes, or empty if it can. */
+    public static Optional<String> obstacle() {
+        return Host.OBSTACLE;
+    }
+
+    /** Each link needs its own loopback address, and the kernel's table shows the connections that bypass the links. */
+    static Optional<String> obstacle(InetAddress loopback, Path connectionTable) {
+        if (AddressClaim.isInUse(new InetSocketAddress(loopback, 0))) {
+            return Optional.of("local processes need all of 127.0.0.0/8, as on Linux");
+        }
+        return Files.isReadable(connectionTable)
+                ? Optional.empty()
+                : Optional.of("local processes need " + connectionTable + ", as on Linux");
+    }
 
     @Override
     public String name() {
@@ -20,7 +47,16 @@ public final class ProcessRuntime implements ClusterRuntime {
     }
 
     @Override
+    public void prepare(Console console) {
+        obstacle().ifPresent(reason -> {
+            throw new ClusterException(
+                    "this machine cannot use --runtime process: " + reason + "; use --runtime docker");
+        });
+    }
+
+    @Override
     public LinkedCluster create(ClusterRequest request) {
+        request.console().print("runtime   process: the nodes are local processes");
         return LinkedCluster.withLocalLinks(
                 request,
                 mesh -> ProcessCluster.create(request.spec(), request.directory(), request.console()::progress));
