@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
         name = "hunt",
         description = {
             "Searches for unknown bugs with many short episodes of random faults.",
-            "It simulates them if it can, shrinks new findings, and confirms them on processes. Run it again to resume.",
+            "It simulates them if it can, shrinks new findings, and confirms them on real nodes. Run it again to resume.",
             "With a scenario, such as that of your application, only the faults are random.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  sunder hunt --budget 1h --baseline kafka",
-            "  sunder hunt --runtime process --budget 10m --baseline kafka --folder store/real",
+            "  sunder hunt --runtime docker --budget 10m --baseline kafka --folder store/real",
             "  sunder hunt --defect RP-3003 --budget 3m --folder store/try",
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",

@@ -365,7 +365,8 @@ public final class RunReport {
             commands.add(new NextCommand("Replay the run" + (simulation.isPresent() ? " exactly" : ""), "replay", ""));
             if (simulation.isPresent()) {
                 commands.add(new NextCommand("Replay it with the nodes' DEBUG logs", "replay", " --log-level debug"));
-                commands.add(new NextCommand("Try it on real nodes", "replay", " --runtime process --times 5"));
+                commands.add(new NextCommand("Try it in containers", "replay", " --runtime docker --times 5"));
+                commands.add(new NextCommand("Try it on processes (Linux)", "replay", " --runtime process --times 5"));
             }
             if (violationExamples().findAny().isPresent()) {
                 commands.add(new NextCommand("Find the smallest set of faults that reproduces it", "shrink", ""));

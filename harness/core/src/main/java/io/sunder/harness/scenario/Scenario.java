@@ -13,6 +13,7 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
+import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.Claim;
@@ -210,7 +211,12 @@ public record Scenario(
 
     /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */
     public boolean startsNodes() {
-        return Target.parse(target()).existingCluster().isEmpty();
+        try {
+            return Target.parse(target()).existingCluster().isEmpty();
+        } catch (IllegalArgumentException | ClusterException | ScenarioException e) {
+            // A replay may still replace a target that no longer exists. Otherwise the run reports the error.
+            return true;
+        }
     }
 
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */

@@ -1,7 +1,10 @@
 package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
@@ -11,8 +14,6 @@ import io.sunder.histories.history.IoReason;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
 
     /** Checks all requirements, the most important first. */
     public static List<Prerequisite> checkAll(Path store) {
-        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), loopback(), connections()));
+        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), runtime()));
         all.add(command("maven", List.of("mvn", "-version"), "needed to build Sunder", Grade.OPTIONAL));
         all.add(command("kill", List.of("/bin/sh", "-c", "command -v kill"), "needed to pause nodes", Grade.MISSING));
         all.add(simulatorJdk());
@@ -101,24 +102,15 @@ public record Prerequisite(Grade grade, String subject, String description) {
         }
     }
 
-    /** A cluster needs many loopback addresses. Linux has all of 127/8, other systems only 127.0.0.1. */
-    private static Prerequisite loopback() {
-        for (String address : List.of("127.0.0.1", "127.77.1.2")) {
-            try {
-                new ServerSocket(0, 1, InetAddress.getByName(address)).close();
-            } catch (IOException e) {
-                String problem = address + " cannot be bound (" + IoReason.of(e) + ")";
-                return missing("loopback", problem + "; local clusters need all of 127.0.0.0/8, as on Linux");
-            }
+    /** Checks the default runtime as a run does. */
+    private static Prerequisite runtime() {
+        ClusterRuntime runtime = Runtimes.byDefault();
+        try {
+            runtime.prepare(Console.silent());
+            return ok("runtime", runtime.name() + ": by default, the nodes on this machine are " + runtime.nodes());
+        } catch (ClusterException e) {
+            return missing("runtime", String.valueOf(e.getMessage()).replaceAll("\n *", "; "));
         }
-        return ok("loopback", "any address of 127.0.0.0/8 can be bound");
-    }
-
-    private static Prerequisite connections() {
-        String use = "to detect connections that bypass the link mesh";
-        return Files.isReadable(Path.of("/proc/net/tcp"))
-                ? ok("connections", "/proc/net/tcp is available " + use)
-                : command("connections", List.of("lsof", "-v"), "needed " + use, Grade.MISSING);
     }
 
     private static Prerequisite command(String subject, List<String> command, String use, Grade gradeIfAbsent) {

@@ -158,7 +158,7 @@ public final class CrashSweep {
         return RunException.wrapIo("the crash points cannot be read", () -> CrashPoint.read(run.application()));
     }
 
-    /** Tries the points, confirms the windows on processes, and saves the summary. Returns empty if it was stopped. */
+    /** Tries the points, confirms the windows on real nodes, and saves the summary. Returns empty if it was stopped. */
     public Optional<CrashPointSummary> execute(TrialRunner runner, Console console) throws InterruptedException {
         if (Files.isSymbolicLink(directory)) {
             throw new UsageException(directory + " is a link; remove it");

@@ -43,12 +43,12 @@ public final class DefaultRuntime {
     }
 
     private static Optional<String> obstacle(HuntSettings simulated, boolean hasJdk) {
-        boolean resumesOnProcesses = ShardFile.read(simulated.directory())
+        boolean resumesOnRealNodes = ShardFile.read(simulated.directory())
                 .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
                 .filter(description -> !description.contains(simulated.describeRuntime()))
                 .isPresent();
-        if (resumesOnProcesses) {
-            return Optional.of("the hunt in " + simulated.directory() + " was started on processes");
+        if (resumesOnRealNodes) {
+            return Optional.of("the hunt in " + simulated.directory() + " was started on real nodes");
         }
         try {
             var unused = Episodes.of(simulated);

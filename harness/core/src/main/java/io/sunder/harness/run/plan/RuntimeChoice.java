@@ -40,7 +40,7 @@ public record RuntimeChoice(
     /**
      * Returns the settings of a run. Images that were not chosen come from the scenario, or else from the environment.
      *
-     * @throws IllegalArgumentException if the target or an image is invalid
+     * @throws IllegalArgumentException if an image is invalid
      */
     public RunSettings settings(Scenario scenario, String text, Path store, Duration defaultReadyTimeout) {
         return new RunSettings(
