@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class StandardOutput extends FilterOutputStream {
     private static final int DEFAULT_COLUMNS = 160;
     private static final int DEFAULT_ROWS = 24;
-    private static final Path SELF = Path.of("/proc/self/fd/1");
+    private static final Path SELF = Path.of("/dev/fd/1");
+    private static final int FILE_TYPE_MASK = 0170000;
+    private static final int FILE_TYPE_PIPE = 0010000;
 
     private volatile Optional<IOException> failure = Optional.empty();
 
@@ -140,9 +142,9 @@ public final class StandardOutput extends FilterOutputStream {
 
     private static boolean isPipe() {
         try {
-            return Files.readSymbolicLink(SELF).toString().startsWith("pipe:");
+            return ((int) Files.getAttribute(SELF, "unix:mode") & FILE_TYPE_MASK) == FILE_TYPE_PIPE;
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // this system has no /proc
+            return false; // this system has no /dev/fd
         }
     }
 
