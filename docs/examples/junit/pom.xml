@@ -47,6 +47,13 @@
       <artifactId>sunder-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Needed for nodes in containers, which are the default on systems other than Linux. -->
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <version>2.0.5</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
