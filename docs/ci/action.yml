@@ -1,5 +1,5 @@
 name: Sunder
-description: Runs a campaign or a hunt, continues from the previous one, and uploads the results. Needs Linux and Java 17 or later.
+description: Runs a campaign or a hunt, continues from the previous one, and uploads the results. Needs Java 17 or later, and Linux or a container engine.
 inputs:
   command:
     description: campaign or hunt
@@ -11,7 +11,7 @@ inputs:
   reference:
     description: A build with which new findings are compared, such as kafka:4.4.0. Those that it has too do not fail the job.
   runtime:
-    description: docker, process or simulation. The default is process for a campaign, and simulation for a hunt.
+    description: docker, process or simulation. The default is simulation for a hunt. For a campaign it is process on Linux, otherwise docker.
   scenarios:
     description: Scenarios of a campaign, as files, directories or library names. The default is seven library scenarios.
   seeds:
@@ -33,7 +33,7 @@ runs:
   using: composite
   steps:
     # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
-    - if: runner.environment == 'github-hosted'
+    - if: runner.environment == 'github-hosted' && runner.os == 'Linux'
       shell: bash
       run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
     # Restored and saved in separate steps, because actions/cache saves nothing in a job that fails.

@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last version is the default. Hunts use simulation if they find a JDK 25.
+          # The last version is the default. With a JDK 25, simulation needs no container.
           java-version: |
             25
             17

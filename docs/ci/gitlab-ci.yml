@@ -47,7 +47,8 @@ variables:
 
 sunder-campaign:
   extends: .sunder
-  # Containers need a privileged runner. Without one, delete the service and the last three variables.
+  # The service needs a privileged runner. If the runner mounts the engine's socket, delete the service and the last two
+  # variables. With neither, also delete SUNDER_RUNTIME: the nodes then run as processes.
   services: [docker:dind]
   variables:
     SUNDER_COMMAND: campaign
