@@ -40,7 +40,7 @@ class MarkdownLinksTest {
     }
 
     /** Excludes build output and run directories. */
-    private static List<Path> pages(Path folder) throws IOException {
+    static List<Path> pages(Path folder) throws IOException {
         List<Path> pages = new ArrayList<>();
         try (Stream<Path> entries = Files.list(folder)) {
             for (Path entry : entries.sorted().toList()) {

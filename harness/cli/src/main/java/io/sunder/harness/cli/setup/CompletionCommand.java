@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Add one line to the startup file of your shell:",
-            "  bash:  source <(sunder setup completion bash)",
+            "  bash:  eval \"$(sunder setup completion bash)\"",
             "  zsh:   source <(sunder setup completion zsh)",
             "  fish:  sunder setup completion fish | source"
         })
