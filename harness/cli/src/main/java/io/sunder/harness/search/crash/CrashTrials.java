@@ -42,7 +42,7 @@ record CrashTrials(SavedRun run, Path store, String builds) {
         return run.runtime().replaysExactly();
     }
 
-    CrashTrials byDefault() {
+    CrashTrials forConfirmation() {
         return new CrashTrials(run.on(Runtimes.byDefault()), store, builds);
     }
 
