@@ -100,7 +100,7 @@ public final class ImageFinder {
                 .forEach((node, recipe) -> images.add(ensurePresent(
                         recipe.image()
                                 .orElseThrow(() -> new ClusterException(file + " names no 'image' for " + node
-                                        + "; add one, or use --runtime process")),
+                                        + "; add one, or use --runtime process on Linux")),
                         "")));
         return images.get(0);
     }
@@ -160,7 +160,7 @@ public final class ImageFinder {
                 "the fault clock-skew needs this machine's libfaketime, which has no effect in "
                         + String.join(" or ", problems)
                         + "; images with musl, such as apache/kafka, cannot load it: use"
-                        + " --runtime process, or build images with 'sunder setup images'");
+                        + " --runtime process on Linux, or build images with 'sunder setup images'");
     }
 
     /** Returns the image of the real Toxiproxy, or empty to use the embedded engine alone. */
@@ -214,7 +214,7 @@ public final class ImageFinder {
                             ? "\n        name another in the target file"
                             : "\n        build images without a registry: sunder setup images"
                                     + "\n        or name a local image:           --image " + key + "=IMAGE")
-                    + "\n        or run without containers:       --runtime process");
+                    + "\n        or, on Linux, use no containers: --runtime process");
         }
         return image;
     }
