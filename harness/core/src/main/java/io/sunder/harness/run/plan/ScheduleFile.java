@@ -149,7 +149,7 @@ public final class ScheduleFile {
                 DurationText.parse(recorded.getOrDefault("ready-timeout", ""))
                         .orElse(RunSettings.DEFAULT_READY_TIMEOUT),
                 runtime(recorded),
-                images(recorded, scenario));
+                images(recorded, scenario, System.getenv()));
     }
 
     /** Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link engine. */
@@ -171,7 +171,7 @@ public final class ScheduleFile {
         return Privileges.of(
                 List.of(schedule.concrete(), schedule.planned()),
                 engine(schedule.run()),
-                images(schedule.run(), schedule.concrete()));
+                images(schedule.run(), schedule.concrete(), Map.of()));
     }
 
     private static LinkEngine engine(Map<String, String> recorded) {
@@ -180,12 +180,12 @@ public final class ScheduleFile {
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    private static ImageSettings images(Map<String, String> recorded, Scenario scenario) {
+    private static ImageSettings images(Map<String, String> recorded, Scenario scenario, Map<String, String> environment) {
         Map<String, String> images = new LinkedHashMap<>();
         copy(recorded, "kafka", images, "kafka");
         copy(recorded, "target-broker", images, "target-broker");
         copy(recorded, "toxiproxy-image", images, "toxiproxy");
-        return ImageSettings.of(images, scenario.cluster().images(), Map.of());
+        return ImageSettings.of(images, scenario.cluster().images(), environment);
     }
 
     private static void copy(Map<String, String> from, String key, Map<String, String> to, String name) {
