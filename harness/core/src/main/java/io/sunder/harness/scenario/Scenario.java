@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.ClusterNames;
@@ -12,6 +13,7 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
+import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.Claim;
@@ -205,6 +207,16 @@ public record Scenario(
     /** Returns the expected verdict: {@code valid}, {@code invalid} or {@code unknown}. */
     public String expect() {
         return expected.verdict();
+    }
+
+    /** Returns whether a run needs a runtime for its nodes, as it does unless the target is an existing cluster. */
+    public boolean startsNodes() {
+        try {
+            return Target.parse(target()).existingCluster().isEmpty();
+        } catch (IllegalArgumentException | ClusterException | ScenarioException e) {
+            // A replay may still replace a target that no longer exists. Otherwise the run reports the error.
+            return true;
+        }
     }
 
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */

@@ -43,7 +43,7 @@ record CrashTrials(SavedRun run, Path store, String builds) {
     }
 
     CrashTrials forConfirmation() {
-        return new CrashTrials(run.on(Runtimes.forConfirmation()), store, builds);
+        return new CrashTrials(run.on(Runtimes.byDefault()), store, builds);
     }
 
     /** Returns whether a crash can be placed at a point. Outside a simulation, that takes a request that triggers see. */

@@ -49,7 +49,7 @@ public record RuntimeChoice(
                 store,
                 engine.orElseGet(LinkEngine.Auto::new),
                 readyTimeout.orElse(defaultReadyTimeout),
-                orDefault(),
+                runtime.orElseGet(() -> Runtimes.byDefault(scenario)),
                 ImageSettings.of(images, scenario.cluster().images(), System.getenv()));
     }
 }
