@@ -10,6 +10,7 @@ import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +54,24 @@ public final class SimulatorJvm {
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));
         return command;
+    }
+
+    /**
+     * Patches the running JDK for a caller that cannot read it. Prints its version, and then its {@link #command} with one
+     * argument in each line.
+     *
+     * @param arguments the directory of the cache, followed by the rewritten jars
+     */
+    public static void main(String[] arguments) throws IOException {
+        Optional<SimulatorJdk> jdk = SimulatorJdk.find();
+        if (jdk.isEmpty()) {
+            System.err.println("it has Java " + Runtime.version());
+            System.exit(1);
+        }
+        RewriteCache cache = new RewriteCache(Path.of(arguments[0]), step -> {});
+        List<Path> classPath = Stream.of(arguments).skip(1).map(Path::of).toList();
+        System.out.println(jdk.orElseThrow().version());
+        command(jdk.orElseThrow(), cache, classPath).forEach(System.out::println);
     }
 
     /**

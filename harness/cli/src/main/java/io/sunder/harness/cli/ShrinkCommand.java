@@ -10,7 +10,7 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
-import io.sunder.harness.runtime.simulation.WorkerTuning;
+import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.harness.search.shrink.ShrinkDirectory;
 import io.sunder.harness.search.shrink.ShrinkListener;
 import io.sunder.harness.search.shrink.ShrinkReport;
@@ -98,7 +98,7 @@ final class ShrinkCommand implements Callable<Integer> {
             Optional<ShrinkTask> simulated = !task.run().runtime().replaysExactly()
                             && options.runtime.choice().runtime().isEmpty()
                             && (fresh.enabled || !task.hasStartedIn(directory))
-                    ? task.inSimulation()
+                    ? task.inSimulation(console::progress)
                     : Optional.empty();
             if (simulated.isPresent()) {
                 console.print("          in simulation first; with --runtime, the search stays on real nodes");
@@ -189,7 +189,7 @@ final class ShrinkCommand implements Callable<Integer> {
             throw new UsageException(saved.directory() + " is "
                     + saved.outcome().json() + ": there is no violation, loss or duplicate to reproduce");
         }
-        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, WorkerTuning.parallelism());
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, WorkerHosts.parallelism());
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {

@@ -7,6 +7,7 @@ import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.StateFile;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -15,6 +16,7 @@ import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.UncheckedRun;
+import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.runtime.simulation.SimulatedApplication;
@@ -25,10 +27,12 @@ import io.sunder.harness.runtime.simulation.WorkerInstallation.NodeClassPath;
 import io.sunder.harness.runtime.simulation.WorkerMessage;
 import io.sunder.harness.runtime.simulation.WorkerMessage.SimulationTotals;
 import io.sunder.harness.runtime.simulation.WorkerRequest;
+import io.sunder.harness.runtime.simulation.WorkerTask;
 import io.sunder.harness.runtime.simulation.WorkerTuning;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +42,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Has a worker record a run in a simulation. See {@link SimulationMain} for the other side. */
@@ -97,6 +102,7 @@ public final class SimulatedRun {
         Map<String, String> builds = new HashMap<>(installation.builds());
         Map<String, List<String>> classPaths = new HashMap<>();
         Map<String, List<String>> plugins = new HashMap<>();
+        List<Path> inputs = new ArrayList<>(installation.files());
         ClusterSpec cluster = run.settings().cluster();
         for (Target target : cluster.targets()) {
             NodeClassPath classPath = installation.classPath(target.jvm().orElseThrow(), console::progress);
@@ -104,15 +110,20 @@ public final class SimulatedRun {
             builds.put(target.toString(), classPath.build());
             List<Path> jars =
                     RemoteStore.jars(cluster, target.jvm().orElseThrow(), CacheDirectory.find(), console::progress);
-            plugins.put(target.toString(), installation.plugins(jars));
+            List<String> rewritten = installation.plugins(jars);
+            plugins.put(target.toString(), rewritten);
+            inputs.addAll(classPath.originals());
+            Stream.concat(classPath.jars().stream(), rewritten.stream()).map(Path::of).forEach(inputs::add);
         }
         List<String> options = new ArrayList<>();
         run.scenario().workload().application().ifPresent(application -> {
             builds.put("application", SimulatedApplication.build(application));
             options.addAll(SimulatedApplication.jvmOptions(application, builds.get("application")));
+            inputs.addAll(SimulatedApplication.files(application));
         });
         console.progress("starting the simulation");
-        WorkerMessage result = simulate(run, installation, request(run, written, classPaths, plugins), options);
+        WorkerMessage result = simulate(run, task(run, installation, options, inputs), request(run, written, classPaths, plugins));
+        sealSchedule(run.directory().schedule());
         if (run.stop().isRequested()) {
             throw stopped(run);
         }
@@ -121,6 +132,11 @@ public final class SimulatedRun {
             case REFUSED -> throw new ScenarioException("simulation", result.text());
             default -> throw new RunException(result.text());
         }
+    }
+
+    private static void sealSchedule(Path schedule) {
+        RunException.wrapIo(schedule + " cannot be read", () -> StateFile.text(schedule))
+                .ifPresent(text -> Seal.ofThisUser().write(schedule, text));
     }
 
     /** The worker was killed, so its files end with their last complete block. */
@@ -157,9 +173,8 @@ public final class SimulatedRun {
                 run.settings().jvmOptions().contains(InstrumentedJar.OPTION));
     }
 
-    /** A simulation has nothing to clean up, so a stop request kills it at once. */
-    private static WorkerMessage simulate(
-            RunContext run, WorkerInstallation installation, WorkerRequest request, List<String> ofApplication) {
+    private static WorkerTask task(
+            RunContext run, WorkerInstallation installation, List<String> ofApplication, List<Path> inputs) {
         List<String> options =
                 new ArrayList<>(tuning.jvmOptions(run.settings().cluster().targets()));
         options.addAll(ofApplication);
@@ -170,14 +185,33 @@ public final class SimulatedRun {
                 .splitAsStream(System.getenv().getOrDefault("SUNDER_WORKER_OPTIONS", ""))
                 .filter(option -> !option.isEmpty())
                 .toList());
-        try (SimulationWorker worker = SimulationWorker.acquire(installation.command(SimulationMain.class, options))) {
+        return new WorkerTask(
+                installation.command(SimulationMain.class, options),
+                run.settings().simulation().debuggerPort(),
+                inputs,
+                directory -> directory.endsWith(".git") || isRun(directory),
+                run.directory().history());
+    }
+
+    /** The store is often in an application's directory. */
+    private static boolean isRun(Path directory) {
+        try {
+            return RunDirectory.isName(String.valueOf(directory.toRealPath().getFileName()));
+        } catch (IOException deleted) {
+            return true;
+        }
+    }
+
+    /** A simulation has nothing to clean up, so a stop request kills it at once. */
+    private static WorkerMessage simulate(RunContext run, WorkerTask task, WorkerRequest request) {
+        try (SimulationWorker worker = SimulationWorker.acquire(task)) {
             run.stop().onForce(worker::kill);
             run.stop().starting(true);
             try {
                 if (run.stop().isRequested()) {
                     worker.kill();
                 }
-                return worker.simulate(request, message -> show(message, run.console()));
+                return worker.simulate(task, request, message -> show(message, run.console()));
             } finally {
                 run.stop().starting(false);
                 run.stop().onForce(() -> {});

@@ -12,8 +12,8 @@ import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
 import io.sunder.harness.runtime.container.Images;
 import io.sunder.harness.runtime.container.UnsupportedImageException;
+import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.histories.history.IoReason;
-import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -67,12 +67,11 @@ public record Prerequisite(Grade grade, String subject, String description) {
     }
 
     private static Prerequisite simulatorJdk() {
-        return SimulatorJdk.find()
-                .map(jdk -> ok(
-                        "simulation",
-                        "JDK " + jdk.version() + " in " + jdk.home() + "; --runtime simulation can use it"))
-                .orElseGet(
-                        () -> optional("simulation", "needed only for --runtime simulation: " + SimulatorJdk.advice()));
+        try {
+            return ok("simulation", WorkerHosts.get().describe() + "; --runtime simulation can use it");
+        } catch (ClusterException e) {
+            return optional("simulation", String.valueOf(e.getMessage()));
+        }
     }
 
     private static Prerequisite memory() {

@@ -4,11 +4,12 @@ import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.harness.search.campaign.ShardFile;
 import io.sunder.harness.search.trial.UsageException;
-import io.sunder.simulator.SimulatorJdk;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Chooses the runtime of a hunt for which the user has named none. */
 public final class DefaultRuntime {
@@ -22,15 +23,15 @@ public final class DefaultRuntime {
      * @throws UsageException if the hunt cannot run there either
      */
     public static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, Console console) {
-        return choose(settings, SimulatorJdk.find().isPresent(), console);
+        return choose(settings, () -> WorkerHosts.obstacle(console::progress), console);
     }
 
-    static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, boolean hasJdk, Console console) {
+    static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, Supplier<Optional<String>> machineObstacle, Console console) {
         HuntSettings simulated = settings.apply(Runtimes.forExactReplay());
         if (simulated.base().filter(base -> base.instances() > 0).isPresent()) {
             return settings.apply(Runtimes.byDefault());
         }
-        Optional<String> obstacle = obstacle(simulated, hasJdk);
+        Optional<String> obstacle = obstacle(simulated).or(machineObstacle);
         if (obstacle.isEmpty()) {
             return simulated;
         }
@@ -42,7 +43,7 @@ public final class DefaultRuntime {
         return real;
     }
 
-    private static Optional<String> obstacle(HuntSettings simulated, boolean hasJdk) {
+    private static Optional<String> obstacle(HuntSettings simulated) {
         boolean resumesOnRealNodes = ShardFile.read(simulated.directory())
                 .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
                 .filter(description -> !description.contains(simulated.describeRuntime()))
@@ -55,6 +56,6 @@ public final class DefaultRuntime {
         } catch (ScenarioException | UsageException e) {
             return Optional.of("the target, a feature or a fault cannot be simulated");
         }
-        return hasJdk ? Optional.empty() : Optional.of(SimulatorJdk.advice());
+        return Optional.empty();
     }
 }

@@ -1,10 +1,12 @@
 package io.sunder.harness.search.shrink;
 
+import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.shrink.ShrinkResult.Decision;
 import io.sunder.harness.search.trial.ConfirmationTrials;
@@ -22,7 +24,6 @@ import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
-import io.sunder.simulator.SimulatorJdk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
     }
 
     /** Returns this task in simulation, unless its scenario or this machine rules that out. */
-    public Optional<ShrinkTask> inSimulation() {
+    public Optional<ShrinkTask> inSimulation(ClusterProgress progress) {
         ShrinkTask simulated = new ShrinkTask(run.on(Runtimes.forExactReplay()), anomaly, exact, times, jobs);
         try {
             Validation.require(
@@ -60,7 +61,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         } catch (ScenarioException | UsageException e) {
             return Optional.empty();
         }
-        return SimulatorJdk.find().map(jdk -> simulated);
+        return WorkerHosts.obstacle(progress).isEmpty() ? Optional.of(simulated) : Optional.empty();
     }
 
     /** Runs a scenario on this task's runtime until it shows the anomaly, at most {@link #times} times. Keeps that run. */

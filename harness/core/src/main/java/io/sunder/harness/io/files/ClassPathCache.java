@@ -47,7 +47,7 @@ public record ClassPathCache(Path cacheDirectory) {
 
     /** Replaces an entry atomically. A failure only slows the next start, so it is logged as a warning. */
     void write(String version, List<Path> jars) {
-        Path directory = fileOf(version).getParent();
+        Path directory = directory();
         StringBuilder lines = new StringBuilder(FORMAT).append('\n');
         jars.forEach(jar -> lines.append(jar).append('\n'));
         try {
@@ -58,7 +58,12 @@ public record ClassPathCache(Path cacheDirectory) {
         }
     }
 
+    /** Returns the directory of the entries, which may not exist yet. */
+    public Path directory() {
+        return cacheDirectory.resolve("classpath");
+    }
+
     private Path fileOf(String version) {
-        return cacheDirectory.resolve("classpath").resolve("kafka-" + version + ".txt");
+        return directory().resolve("kafka-" + version + ".txt");
     }
 }

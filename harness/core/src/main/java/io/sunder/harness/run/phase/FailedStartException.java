@@ -57,9 +57,7 @@ public final class FailedStartException extends ClusterException {
                             (partition, event) -> {})
                     .poll(journal.elapsed());
         }
-        Seal.ofThisUser()
-                .write(
-                        directory.schedule(),
+        Seal.writeSchedule(directory, settings.runtime(),
                         new ScheduleFile(settings, partition -> List.of())
                                 .text(faults.injected(), scenario.limits().time()));
     }

@@ -274,6 +274,6 @@ public final class WorkloadPhase {
     private void saveSchedule(FaultScheduler nemesis, Duration length) {
         List<InjectedFault> injected = new ArrayList<>(bed.startFaults().injected());
         injected.addAll(nemesis.injected());
-        Seal.ofThisUser().write(run.directory().schedule(), schedule.text(injected, length));
+        Seal.writeSchedule(run.directory(), run.settings().runtime(), schedule.text(injected, length));
     }
 }

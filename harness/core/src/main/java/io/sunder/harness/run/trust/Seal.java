@@ -4,6 +4,8 @@ import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.runtime.ClusterRuntime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +67,15 @@ public final class Seal {
             AtomicFile.write(file.resolveSibling(FILE), String.join("\n", seals) + "\n");
         } catch (IOException | ClusterException e) {
             LoggerFactory.getLogger(Seal.class).warn("{} could not be sealed", file, e);
+        }
+    }
+
+    /** Writes the schedule of a run. A worker may be on another machine and has no key, so its harness seals the file. */
+    public static void writeSchedule(RunDirectory run, ClusterRuntime runtime, String text) {
+        if (runtime.runsInWorker()) {
+            RunDirectory.write(run.schedule(), text);
+        } else {
+            ofThisUser().write(run.schedule(), text);
         }
     }
 

@@ -1,15 +1,19 @@
 package io.sunder.harness.runtime.container;
 
+import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.IoReason;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +21,14 @@ import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.io.function.IOConsumer;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 
 /** Copies files into and out of a container, through the engine's API. */
 public record ContainerFiles(DockerDaemon daemon, String container) {
     private static final int BLOCK_BYTES = 64 * 1024;
+    private static final int READABLE_BY_OTHERS = 044;
 
     /**
      * Writes small files to a directory, creating it and its parents.
@@ -41,9 +49,7 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
     }
 
     private void put(String directory, Map<String, byte[]> contents, int fileMode) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, StandardCharsets.UTF_8.name())) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        putArchive(tar -> {
             for (Map.Entry<String, byte[]> file : contents.entrySet()) {
                 TarArchiveEntry entry = new TarArchiveEntry(directory.substring(1) + "/" + file.getKey());
                 entry.setMode(file.getKey().endsWith("/") ? 0777 : fileMode);
@@ -52,15 +58,29 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
                 tar.write(file.getValue());
                 tar.closeArchiveEntry();
             }
+        });
+    }
+
+    /** Unpacks the entries that {@code content} writes into the root directory. They need not fit in memory. */
+    public void putArchive(IOConsumer<TarArchiveOutputStream> content) {
+        try (FileChannel archive = FileChannel.open(
+                Files.createTempFile("sunder-", ".tar"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            OutputStream out = new BufferedOutputStream(CloseShieldOutputStream.wrap(Channels.newOutputStream(archive)));
+            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
+                tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+                content.accept(tar);
+            }
+            InputStream in = Channels.newInputStream(archive.position(0));
+            daemon.call(
+                    "copy files into container " + container,
+                    docker -> docker.copyArchiveToContainerCmd(container).withRemotePath("/").withTarInputStream(in));
         } catch (IOException e) {
             throw new ClusterException(
                     "files for container " + container + " cannot be archived: " + IoReason.of(e), e);
         }
-        daemon.call(
-                "copy files into container " + container,
-                docker -> docker.copyArchiveToContainerCmd(container)
-                        .withRemotePath("/")
-                        .withTarInputStream(new ByteArrayInputStream(bytes.toByteArray())));
     }
 
     /** Copies the contents of a local directory into a directory of the container. */
@@ -89,7 +109,7 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
     }
 
     /** Copies the contents of a container directory, given by its absolute path, over the files in a local one. */
-    void fetch(String directory, Path target) {
+    public void fetch(String directory, Path target) {
         try (InputStream in = daemon.call(
                         "copy " + directory + " out of container " + container,
                         docker -> docker.copyArchiveFromContainerCmd(container, directory));
@@ -102,9 +122,12 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
                     throw new IOException(entry.getName() + " is outside the directory");
                 }
                 if (entry.isDirectory()) {
-                    Files.createDirectories(file);
+                    FileUtils.forceMkdir(file.toFile()); // it may be a link to a directory
                 } else if (entry.isFile()) {
-                    Files.createDirectories(target.resolve(file).getParent());
+                    FileUtils.forceMkdirParent(file.toFile());
+                    if ((entry.getMode() & READABLE_BY_OTHERS) == 0) {
+                        AtomicFile.writePrivately(file, "");
+                    }
                     writeSparse(tar, file);
                 }
             }

@@ -69,6 +69,15 @@ public final class ShellContainer extends RunContainer {
         return shell.run(script);
     }
 
+    /** Like {@link #run}, but also throws if the script fails. */
+    public String require(String script) {
+        CommandOutput output = run(script);
+        if (output.status() != 0) {
+            throw new ClusterException("a command has failed in the container " + name() + ": " + output.text());
+        }
+        return output.text();
+    }
+
     /** Returns the shell command for a program and its arguments. */
     public static String quoted(List<String> arguments) {
         return arguments.stream()

@@ -78,6 +78,18 @@ public final class SimulatedApplication {
                 .toList());
     }
 
+    /** Returns the files and directories that a worker needs for an application. */
+    public static List<Path> files(Application application) {
+        List<Path> files = new ArrayList<>(List.of(agent(), application.directory()));
+        files.addAll(application.files());
+        commands(application).forEach(java -> files.addAll(java.classPath()));
+        return files;
+    }
+
+    private static Path agent() {
+        return CacheDirectory.find().resolve("application-rewriter.jar");
+    }
+
     private static List<JavaCommand> commands(Application application) {
         return ClusterException.wrapIo("the application's jars cannot be read", () -> {
             List<JavaCommand> commands = new ArrayList<>();
@@ -90,7 +102,7 @@ public final class SimulatedApplication {
 
     /** Returns the options of a worker for one build of an application, whose directory is its working directory. */
     public static List<String> jvmOptions(Application application, String build) {
-        Path agent = CacheDirectory.find().resolve("application-rewriter.jar");
+        Path agent = agent();
         ClusterException.wrapIo(agent + " cannot be written", () -> {
             Manifest manifest = new Manifest();
             manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -102,7 +114,7 @@ public final class SimulatedApplication {
         List<String> options = new ArrayList<>(List.of(
                 "-javaagent:" + agent + "=" + build,
                 "-Duser.dir=" + application.directory(),
-                SimulationWorker.IN_DIRECTORY + application.directory()));
+                WorkerTask.IN_DIRECTORY + application.directory()));
         commands(application).forEach(java -> options.addAll(java.moduleOptions()));
         return options;
     }

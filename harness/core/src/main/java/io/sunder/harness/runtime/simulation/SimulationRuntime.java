@@ -38,6 +38,7 @@ public final class SimulationRuntime implements ClusterRuntime {
 
     @Override
     public void prepare(Console console) {
+        WorkerHosts.get().announce(console);
         WorkerInstallation.get(console::progress);
     }
 
@@ -63,7 +64,7 @@ public final class SimulationRuntime implements ClusterRuntime {
 
     @Override
     public OptionalInt parallelism() {
-        return OptionalInt.of(WorkerTuning.parallelism());
+        return OptionalInt.of(WorkerHosts.parallelism());
     }
 
     /** Returns a clock whose reads do not count as the work of a busy loop, and so cannot change the schedule. */

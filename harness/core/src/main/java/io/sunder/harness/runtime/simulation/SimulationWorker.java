@@ -5,20 +5,21 @@ import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.runtime.simulation.WorkerMessage.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,18 +31,7 @@ public final class SimulationWorker implements AutoCloseable {
     /** The system property that turns off a worker's watchdog, so that a debugger can suspend it. */
     public static final String DEBUGGER_PROPERTY = "sunder.simulation.debugger";
 
-    /** An option that is followed by the worker's working directory. Its private directory is then descriptor 9. */
-    static final String IN_DIRECTORY = "-D" + WorkerLoop.DIRECTORY_PROPERTY + "=";
-
-    /** Bounds the memory of workers that no caller may need again. */
-    private static final int MAX_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
-
-    /** A terminal sends these signals to all its processes, but the harness decides when a worker ends. */
-    private static final List<String> IGNORE_TERMINAL_SIGNALS =
-            List.of("/bin/sh", "-c", "trap '' INT HUP QUIT; exec \"$@\"", "sunder-worker");
-
     private static final int MAX_LOG_LINES = 10;
-    private static final int EXIT_TIMEOUT_SECONDS = 10;
 
     /** The most recently used first. */
     private static final Deque<SimulationWorker> IDLE = new ArrayDeque<>();
@@ -56,38 +46,29 @@ public final class SimulationWorker implements AutoCloseable {
         }
     }
 
+    /** Bounds the memory of workers that no caller may need again. */
+    private final int maxIdle;
+
     private final List<String> command;
     private final Path directory;
-    private final Process process;
+    private final WorkerHost.WorkerProcess process;
     private final BufferedReader replies;
     private volatile boolean reusable = true;
 
-    private SimulationWorker(List<String> command, Path parent) throws IOException {
-        this.command = command;
+    private SimulationWorker(WorkerHost host, WorkerTask task, Path parent) throws IOException {
+        this.maxIdle = Math.max(2, host.parallelism());
+        this.command = task.command();
         this.directory = ScratchDirectory.create(parent, "");
-        List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
-        command.stream()
-                .filter(option -> option.startsWith(IN_DIRECTORY))
-                .forEach(option -> all.addAll(List.of(
-                        "/bin/sh",
-                        "-c",
-                        "exec 9<. && cd \"$0\" && exec \"$@\"",
-                        option.substring(IN_DIRECTORY.length()))));
-        all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + directory));
-        all.addAll(command.subList(1, command.size()));
-        ProcessBuilder builder =
-                new ProcessBuilder(all).directory(directory.toFile()).redirectError(log().toFile());
-        List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
-        this.process = builder.start();
-        this.replies = process.inputReader(StandardCharsets.UTF_8);
+        this.process = host.start(task, log());
+        this.replies = new BufferedReader(new InputStreamReader(process.replies(), StandardCharsets.UTF_8));
         RUNNING.add(this);
     }
 
-    /** Returns an idle worker that was started with this command, or else a new one. Close it after use. */
-    public static SimulationWorker acquire(List<String> command) {
+    /** Returns an idle worker that was started with the task's command, or else a new one. Close it after use. */
+    public static SimulationWorker acquire(WorkerTask task) {
         synchronized (IDLE) {
             for (SimulationWorker worker : IDLE) {
-                if (worker.command.equals(command) && worker.process.isAlive()) {
+                if (worker.command.equals(task.command()) && worker.process.isAlive()) {
                     IDLE.remove(worker);
                     return worker;
                 }
@@ -95,7 +76,7 @@ public final class SimulationWorker implements AutoCloseable {
         }
         return ClusterException.wrapIo("a simulation worker cannot be started", () -> {
             Path parent = Files.createDirectories(CacheDirectory.find().resolve("workers"));
-            return new SimulationWorker(command, parent);
+            return new SimulationWorker(WorkerHosts.get(), task, parent);
         });
     }
 
@@ -105,11 +86,23 @@ public final class SimulationWorker implements AutoCloseable {
      * @param listener receives the output, the notes and the progress
      * @return the message that ended the simulation; a worker that exits or is killed gives {@link Kind#FAILED}
      */
-    public WorkerMessage simulate(WorkerRequest request, Consumer<WorkerMessage> listener) {
+    public WorkerMessage simulate(WorkerTask task, WorkerRequest request, Consumer<WorkerMessage> listener) {
         reusable = false;
+        try {
+            process.sendInputs(task);
+            WorkerMessage result = exchange(request, listener);
+            process.receiveResults(task);
+            return result;
+        } catch (ClusterException e) {
+            reusable = false;
+            return new WorkerMessage(Kind.FAILED, "the simulation worker has failed: " + e.getMessage() + logTail());
+        }
+    }
+
+    private WorkerMessage exchange(WorkerRequest request, Consumer<WorkerMessage> listener) {
         boolean exhausted = false;
         try {
-            Writer requests = process.outputWriter(StandardCharsets.UTF_8);
+            Writer requests = new OutputStreamWriter(process.requests(), StandardCharsets.UTF_8);
             requests.write(JsonMapper.shared().writeValueAsString(request) + "\n");
             requests.flush();
             for (String line = replies.readLine(); line != null; line = replies.readLine()) {
@@ -157,7 +150,7 @@ public final class SimulationWorker implements AutoCloseable {
     /** Kills the worker, which ends its simulation. Thread-safe. */
     public void kill() {
         reusable = false;
-        process.destroyForcibly();
+        process.kill();
     }
 
     /** Keeps the worker for the next simulation if its last one finished, and otherwise stops it. */
@@ -167,7 +160,7 @@ public final class SimulationWorker implements AutoCloseable {
         if (reusable) {
             synchronized (IDLE) {
                 IDLE.addFirst(this);
-                surplus = IDLE.size() > MAX_IDLE ? IDLE.removeLast() : null;
+                surplus = IDLE.size() > maxIdle ? IDLE.removeLast() : null;
             }
         }
         if (surplus != null) {
@@ -183,9 +176,13 @@ public final class SimulationWorker implements AutoCloseable {
         }
     }
 
-    /** Returns the processes of all workers of this JVM, for measurements. */
+    /** Returns the processes of all local workers of this JVM, for measurements. */
     public static List<ProcessHandle> processes() {
-        return RUNNING.stream().map(worker -> worker.process.toHandle()).toList();
+        return RUNNING.stream()
+                .flatMap(worker -> worker.process instanceof LocalWorkerHost.LocalProcess local
+                        ? Stream.of(local.process().toHandle())
+                        : Stream.empty())
+                .toList();
     }
 
     private static void stopAll() {
@@ -193,12 +190,8 @@ public final class SimulationWorker implements AutoCloseable {
     }
 
     private void stop() {
-        kill();
-        try {
-            process.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        reusable = false;
+        process.stop();
         FileUtils.deleteQuietly(directory.toFile());
         RUNNING.remove(this);
     }

@@ -5,12 +5,12 @@ import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.NodeJar;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.files.ClassPathCache;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.simulator.RewriteCache;
 import io.sunder.simulator.SimulatorJdk;
-import io.sunder.simulator.SimulatorJvm;
 import io.sunder.simulator.rewrite.MissingHookPointException;
 import io.sunder.simulator.shim.ProcessLog;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.SystemUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +44,8 @@ public final class WorkerInstallation {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:ReservedCodeCacheSize=240m",
             "-XX:-UsePerfData",
+            "-XX:TrimNativeHeapInterval=5000", // returns the memory that the JIT compiler has freed
+            "-XX:+UseTransparentHugePages", // the heap and the compiled code far exceed the TLB
             "-XX:+UnlockDiagnosticVMOptions",
             // The first simulation loads 15,000 classes, for which both would otherwise grow in many steps.
             "-XX:SymbolTableSize=524288",
@@ -60,38 +61,39 @@ public final class WorkerInstallation {
 
     private static @Nullable WorkerInstallation shared;
 
-    private final SimulatorJdk jdk;
     private final Path cacheDirectory;
     private final RewriteCache cache;
-    private final List<String> command;
+    private final WorkerHost.Jvm jvm;
+    private final List<Path> harnessFiles;
     private final String harnessBuild;
     private final Map<Target, NodeClassPath> targets = new HashMap<>();
     private final Map<Path, String> plugins = new HashMap<>();
     private ClusterProgress progress;
 
-    /** The rewritten jars of a target, and a checksum of the originals. */
-    public record NodeClassPath(List<String> jars, String build) {}
+    /** The rewritten jars of a target, the originals, and a checksum of those. */
+    public record NodeClassPath(List<String> jars, List<Path> originals, String build) {}
 
     private WorkerInstallation(ClusterProgress progress, Optional<Path> otherCache) throws IOException {
         this.progress = progress;
-        this.jdk = SimulatorJdk.find()
-                .orElseThrow(() -> new ClusterException(
-                        "--runtime simulation needs a JDK " + SimulatorJdk.FEATURE + ": " + SimulatorJdk.advice()));
+        WorkerHost host = WorkerHosts.get();
         this.cacheDirectory = CacheDirectory.find(progress);
         this.cache = new RewriteCache(
                 otherCache.orElse(cacheDirectory.resolve("simulation")), step -> this.progress.step(step));
         List<Path> jars = ModuleClassPath.of("sunder-core");
         List<Path> classPath = new ArrayList<>(jars);
-        classPath.remove(ModuleClassPath.location("sunder-simulator")); // it is not rewritten
-        this.command =
-                SimulatorJvm.command(jdk, cache, cache.rewritten(classPath, List.of(LibraryHooks.class), jar -> false));
+        Path simulator = ModuleClassPath.location("sunder-simulator");
+        classPath.remove(simulator); // it is not rewritten
+        List<Path> rewritten = cache.rewritten(classPath, List.of(LibraryHooks.class), jar -> false);
+        this.jvm = host.prepare(cache, rewritten, progress);
+        this.harnessFiles = new ArrayList<>(rewritten);
+        harnessFiles.addAll(List.of(simulator, new ClassPathCache(cacheDirectory).directory()));
         this.harnessBuild = ProgramFiles.checksum(jars);
     }
 
     /**
      * Returns the installation, and prepares it on first use.
      *
-     * @throws ClusterException if there is no suitable JDK, or the cache cannot be written
+     * @throws ClusterException if there is neither a suitable JDK nor a container engine, or the cache cannot be written
      */
     public static synchronized WorkerInstallation get(ClusterProgress progress) {
         if (shared == null) {
@@ -129,12 +131,8 @@ public final class WorkerInstallation {
 
     /** Returns the command that starts a worker. {@code options} take precedence over the defaults. */
     public List<String> command(Class<?> mainClass, List<String> options) {
-        List<String> all = new ArrayList<>(command);
+        List<String> all = new ArrayList<>(jvm.command());
         all.addAll(OPTIONS);
-        if (SystemUtils.IS_OS_LINUX) {
-            all.add("-XX:TrimNativeHeapInterval=5000"); // returns the memory that the JIT compiler has freed
-            all.add("-XX:+UseTransparentHugePages"); // the heap and the compiled code far exceed the TLB
-        }
         // The worker runs in a private directory, but a scenario's relative paths refer to the user's.
         all.add("-Duser.dir=" + Path.of("").toAbsolutePath());
         for (String property : List.of("sunder.home", "user.home")) {
@@ -144,6 +142,11 @@ public final class WorkerInstallation {
         all.addAll(options);
         all.add(mainClass.getName());
         return all;
+    }
+
+    /** Returns what every worker reads: its class path, and the lists in which it looks up the jars of releases. */
+    public List<Path> files() {
+        return List.copyOf(harnessFiles);
     }
 
     /** Returns the class path of a target's nodes, and downloads and rewrites its jars on first use. */
@@ -164,7 +167,7 @@ public final class WorkerInstallation {
                                     .matcher(jar.getFileName().toString())
                                     .matches(),
                             new CoverageInstrumentation(target)));
-            return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), ProgramFiles.checksum(jars));
+            return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), jars, ProgramFiles.checksum(jars));
         });
     }
 
@@ -184,6 +187,6 @@ public final class WorkerInstallation {
 
     /** Returns the builds for which a seed holds, apart from the targets: Sunder with its libraries, and the JDK. */
     public Map<String, String> builds() {
-        return Map.of("sunder", harnessBuild, "jdk", jdk.version());
+        return Map.of("sunder", harnessBuild, "jdk", jvm.version());
     }
 }

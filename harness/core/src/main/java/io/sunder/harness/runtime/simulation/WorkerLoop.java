@@ -42,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
  * its standard input is closed, and after a failure, which may have left shared state damaged.
  */
 public final class WorkerLoop {
-    /** See {@link SimulationWorker#IN_DIRECTORY}. */
+    /** See {@link WorkerTask#IN_DIRECTORY}. */
     static final String DIRECTORY_PROPERTY = "sunder.simulation.directory";
 
     /**
