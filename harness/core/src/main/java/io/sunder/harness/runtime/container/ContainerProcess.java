@@ -73,7 +73,7 @@ public final class ContainerProcess {
                         .withCmd(command.toArray(String[]::new)))
                 .getId();
         ContainerOutput output = new ContainerOutput(streams.out(), streams.err());
-        daemon.open(action, daemon.client().execStartCmd(exec).withStdIn(streams.in().orElse(null)), output);
+        daemon.open(action, daemon.client().execStartCmd(exec).withStdIn(streams.in().map(DockerDaemon::input).orElse(null)), output);
 
         Supplier<Optional<InspectExecResponse>> state =
                 () -> daemon.callIfExists(action, docker -> docker.inspectExecCmd(exec));
@@ -132,7 +132,7 @@ public final class ContainerProcess {
         Exit exit = new Exit(daemon, name);
         daemon.call(action, docker -> create);
         AttachContainerCmd attach = daemon.attach(name);
-        streams.in().ifPresent(attach::withStdIn);
+        streams.in().map(DockerDaemon::input).ifPresent(attach::withStdIn);
         daemon.open(action, attach, output);
         daemon.open(action, daemon.client().waitContainerCmd(name).withCondition(WaitContainerCondition.NEXT_EXIT), exit);
         daemon.call(action, docker -> docker.startContainerCmd(name));

@@ -14,6 +14,7 @@ import com.github.dockerjava.api.model.VersionComponent;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.io.files.ClusterException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.commons.io.input.ProxyInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
@@ -269,6 +271,19 @@ public final class DockerDaemon {
     /** Returns a request for the output of a container from now on. */
     AttachContainerCmd attach(String container) {
         return client.attachContainerCmd(container).withStdOut(true).withStdErr(true).withFollowStream(true);
+    }
+
+    /**
+     * Wraps the standard input of a program. The client copies it on a thread of its own, which would print a stack trace
+     * if the program has exited. The end of the program's output already reports that.
+     */
+    static InputStream input(InputStream source) {
+        return new ProxyInputStream(source) {
+            @Override
+            protected void beforeRead(int bytes) {
+                Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> LOG.debug("a program's input is closed", e));
+            }
+        };
     }
 
     /** Sends a request whose response is a stream, and returns once the daemon has accepted it. */

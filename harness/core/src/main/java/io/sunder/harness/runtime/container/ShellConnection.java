@@ -40,7 +40,7 @@ final class ShellConnection {
 
     /** Attaches to the container, which must not have started yet. */
     void open(DockerDaemon daemon) {
-        daemon.open("attach to " + container, daemon.attach(container).withStdIn(new Input()), output);
+        daemon.open("attach to " + container, daemon.attach(container).withStdIn(DockerDaemon.input(new Input())), output);
     }
 
     /** See {@link ShellContainer#run}. */
@@ -76,8 +76,6 @@ final class ShellConnection {
 
         private InputStream next() throws IOException {
             if (current.available() == 0 && !output.end().isDone()) {
-                // The Docker client's thread fails noisily if the container ends meanwhile, which run() reports.
-                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
                 try {
                     String text = Objects.requireNonNullElse(scripts.poll(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS), "\n");
                     current = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
