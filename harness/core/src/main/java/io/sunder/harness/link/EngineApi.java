@@ -80,7 +80,7 @@ final class EngineApi {
         if (inProcess.isPresent()) {
             FrameCapture capture = inProcess.get().capture();
             capture.start(selection, context);
-            return capture::drain;
+            return capture;
         }
         require(send("POST", "capture", JSON.writeValueAsString(selection)));
         return () -> CaptureBatch.parse(require(send("GET", "capture", "")));

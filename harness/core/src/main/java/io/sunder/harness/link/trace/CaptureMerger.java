@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
 /**
  * Merges the events of several engines by time. Containers on one host share the kernel's monotonic clock, and an engine
  * reads it before it forwards a frame, so the merged order respects causality. The harness may have another clock; the
- * offset between the two is kept within the bounds that each poll gives. Not thread-safe.
+ * offset between the two is kept within the bounds that each poll gives.
+ *
+ * <p>The events of an engine in the harness are converted with that offset. Its error is at most the time that the
+ * fastest poll took in one direction, and a message between the two kinds of engine travels the same way. Not thread-safe.
  */
 final class CaptureMerger {
     /** Receives the events in order. */
@@ -32,10 +35,15 @@ final class CaptureMerger {
     private static final class Engine {
         private final CaptureSource source;
         private final ArrayDeque<CapturedEvent> events = new ArrayDeque<>();
-        private long batches;
+        /** Whether the engine has the harness's clock, while others may not. */
+        private final boolean converted;
 
-        Engine(CaptureSource source) {
+        private long batches;
+        private long untilNanos;
+
+        Engine(CaptureSource source, boolean converted) {
             this.source = source;
+            this.converted = converted;
         }
     }
 
@@ -49,7 +57,7 @@ final class CaptureMerger {
     private long lastPollNanos = Long.MIN_VALUE;
 
     CaptureMerger(List<CaptureSource> sources, LongSupplier nanoTime, LongSupplier marker, Listener listener) {
-        this.engines = sources.stream().map(Engine::new).toList();
+        this.engines = sources.stream().map(source -> new Engine(source, source.isInProcess() && sources.size() > 1)).toList();
         this.nanoTime = nanoTime;
         this.marker = marker;
         this.listener = listener;
@@ -73,7 +81,6 @@ final class CaptureMerger {
      * @throws IOException if events are lost. Those before the loss were passed on, and no later one may be
      */
     boolean poll() throws IOException {
-        long untilNanos = Long.MAX_VALUE;
         boolean caughtUp = true;
         boolean overflowed = false;
         for (Engine engine : engines) {
@@ -81,13 +88,18 @@ final class CaptureMerger {
             engine.events.addAll(batch.events());
             overflowed |= batch.overflowed();
             caughtUp &= batch.untilNanos() == batch.nowNanos();
-            untilNanos = Math.min(untilNanos, batch.overflowed() ? lastNanos(engine) : batch.untilNanos());
+            engine.untilNanos = batch.overflowed() ? lastNanos(engine) : batch.untilNanos();
         }
-        passOn(untilNanos);
+        passOn(engines.stream().mapToLong(engine -> commonNanos(engine, engine.untilNanos)).min().orElseThrow());
         if (overflowed) {
             throw new IOException("the frames in transit exceeded the capture buffer");
         }
         return caughtUp;
+    }
+
+    /** Converts a time of an engine to the clock by which events are merged. */
+    private long commonNanos(Engine engine, long nanos) {
+        return engine.converted && nanos != Long.MIN_VALUE ? nanos - offsetNanos : nanos;
     }
 
     private static long lastNanos(Engine engine) {
@@ -103,8 +115,14 @@ final class CaptureMerger {
         long afterNanos = nanoTime.getAsLong();
         if (batch.number() != engine.batches++) {
             throw new IOException("a response of a link engine was lost");
+        } else if (engine.converted) {
+            return batch;
         } else if (batch.nowNanos() < lastPollNanos) {
             throw new IOException("the link engines do not share a clock");
+        }
+        if (lastPollNanos == Long.MIN_VALUE && batch.nowNanos() > afterNanos) {
+            // With the lower bound, a response in the harness never precedes its cause in a container.
+            offsetNanos = beforeNanos - batch.nowNanos();
         }
         lastPollNanos = batch.nowNanos();
         offsetNanos = Math.max(beforeNanos - lastPollNanos, Math.min(afterNanos - lastPollNanos, offsetNanos));
@@ -117,15 +135,17 @@ final class CaptureMerger {
 
     private void passOn(long untilNanos) {
         for (int next = earliest(untilNanos); next >= 0; next = earliest(untilNanos)) {
-            CapturedEvent event = engines.get(next).events.remove();
-            while (!samples.isEmpty() && samples.element().engineNanos() < event.timeNanos()) {
+            Engine engine = engines.get(next);
+            CapturedEvent event = engine.events.remove();
+            long nanos = commonNanos(engine, event.timeNanos());
+            while (!samples.isEmpty() && samples.element().engineNanos() < nanos) {
                 sampledMarker = samples.remove().marker();
             }
             listener.accept(
                     event,
                     connection(next, event.connection()),
-                    event.timeNanos() + offsetNanos,
-                    Math.max(sampledMarker, event.marker()));
+                    nanos + offsetNanos,
+                    engine.converted ? event.marker() : Math.max(sampledMarker, event.marker()));
         }
     }
 
@@ -135,9 +155,9 @@ final class CaptureMerger {
         long earliestNanos = untilNanos;
         for (int i = 0; i < engines.size(); i++) {
             CapturedEvent first = engines.get(i).events.peek();
-            if (first != null && first.timeNanos() <= earliestNanos) {
+            if (first != null && commonNanos(engines.get(i), first.timeNanos()) <= earliestNanos) {
                 earliest = i;
-                earliestNanos = first.timeNanos();
+                earliestNanos = commonNanos(engines.get(i), first.timeNanos());
             }
         }
         return earliest;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.proxy.frame.CaptureBatch;
+import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.CapturedEvent;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CaptureMergerTest {
     private final Deque<CaptureBatch> first = new ArrayDeque<>();
@@ -64,6 +67,27 @@ class CaptureMergerTest {
         second.add(batch(0, 200, false));
 
         assertThatThrownBy(merger::poll).hasMessageContaining("do not share a clock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-4000, 0, 90_000})
+    void mergesAnEngineInTheHarnessWithOneOnAnotherClock(long ahead) throws IOException {
+        CaptureSource local = new CaptureSource() {
+            @Override
+            public CaptureBatch drain() {
+                return batch(0, 5000, false, 4100, 4300);
+            }
+
+            @Override
+            public boolean isInProcess() {
+                return true;
+            }
+        };
+        second.add(batch(0, 5000 + ahead, false, 4200 + ahead, 4400 + ahead));
+
+        new CaptureMerger(List.of(local, second::remove), () -> 5000, () -> 0, (event, connection, nanos, marker) -> harnessTimes.add(nanos)).poll();
+
+        assertThat(harnessTimes).containsExactly(4100L, 4200L, 4300L, 4400L);
     }
 
     @Test

@@ -6,4 +6,9 @@ import java.io.IOException;
 public interface CaptureSource {
     /** Removes and returns the oldest events. */
     CaptureBatch drain() throws IOException;
+
+    /** Returns whether the times are those of the reader's own clock. */
+    default boolean isInProcess() {
+        return false;
+    }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * whoever drains the queue decodes and writes them. If the queue is full, capturing stops for good, and traffic is never
  * delayed. Thread-safe.
  */
-public final class FrameCapture {
+public final class FrameCapture implements CaptureSource {
     /**
      * Bounds the queue together with the copies of frames that are still arriving. With one batch of at most 18 MiB that
      * is being sent, the capture takes at most 50 MiB of the 128 MiB heap of an engine in a container.
@@ -143,7 +143,12 @@ public final class FrameCapture {
         context.listener().run();
     }
 
-    /** Removes and returns the oldest events. */
+    @Override
+    public boolean isInProcess() {
+        return true;
+    }
+
+    @Override
     public synchronized CaptureBatch drain() {
         List<CapturedEvent> events = new ArrayList<>();
         long remainingBytes = Math.max(0, queuedBytes - BATCH_BYTES);
