@@ -1,6 +1,7 @@
 package io.sunder.harness.application;
 
 import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.cluster.LoopbackPorts;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
@@ -9,10 +10,8 @@ import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Launch;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,23 +20,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** The directory, the ports and the variables of one application in one run. */
 public final class ApplicationEnvironment {
     /** Stands for a service or a command in place of an instance's number. Their connections bypass the links. */
     public static final int NO_INSTANCE = 0;
-
-    /** Linux takes the ports of outgoing connections from 32768 on, so none takes that of a killed instance. */
-    private static final int FIRST_PORT = 20_000;
-
-    private static final int PORTS = 12_000;
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
     private final Application application;
     private final Path data;
@@ -72,27 +61,10 @@ public final class ApplicationEnvironment {
                         service.name(),
                         new InetSocketAddress(
                                 InetAddress.getLoopbackAddress(),
-                                service.port().orElseGet(ApplicationEnvironment::freePort))));
+                                service.port().orElseGet(LoopbackPorts::next))));
         this.direct = new Routes(kafka, services);
         this.instancePorts =
-                application.instances().stream().map(any -> freePort()).toList();
-    }
-
-    private static int freePort() {
-        return IntStream.range(0, PORTS)
-                .map(attempt -> FIRST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS))
-                .filter(ApplicationEnvironment::isFree)
-                .findFirst()
-                .orElseThrow(() -> new ClusterException("no port from " + FIRST_PORT + " on is free"));
-    }
-
-    static boolean isFree(int port) {
-        try {
-            new ServerSocket(port).close();
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
+                application.instances().stream().map(any -> LoopbackPorts.next()).toList();
     }
 
     public Application application() {

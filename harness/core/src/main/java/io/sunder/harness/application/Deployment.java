@@ -56,6 +56,10 @@ public final class Deployment implements AutoCloseable {
         this.progress = progress;
         this.crashPoints = new CrashPointLog(environment);
         Application application = environment.application();
+        if (application.programs().stream().anyMatch(program -> program.launch().image().isEmpty())) {
+            // Witnesses and fixed addresses need this list, so fail now if the system has none.
+            var unused = environment.host().connections();
+        }
         List<Instance> prepared = new ArrayList<>();
         for (Program program : application.instances()) {
             int number = prepared.size() + 1;

@@ -163,11 +163,7 @@ public final class Instance {
     /** Returns the number of connections on its links that a signal to its processes does not reach. */
     public long connectionsOfOtherProcesses() {
         Set<Long> own = processes();
-        try {
-            return own.isEmpty() ? 0 : connectionsOutside(own);
-        } catch (ClusterException ofAnotherUser) {
-            return 0;
-        }
+        return own.isEmpty() ? 0 : connectionsOutside(own);
     }
 
     /** A connection that exists only in one of the two tables was opened or closed in between. */
@@ -175,6 +171,9 @@ public final class Instance {
         Set<TcpConnection> found = host.connections().stream()
                 .filter(connection -> routes.contains(connection.remote()))
                 .collect(Collectors.toSet());
+        if (found.isEmpty()) {
+            return 0;
+        }
         Set<Long> pids = new HashSet<>(excluded);
         pids.add(ProcessHandle.current().pid());
         host.connections(pids).forEach(found::remove);

@@ -3,6 +3,7 @@ package io.sunder.harness.application;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.cluster.LoopbackPorts;
 import io.sunder.harness.cluster.TlsGateway;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
@@ -22,9 +23,6 @@ import java.util.stream.IntStream;
  * or by those of their {@link TlsGateway}s. Their engine runs in this process, also if the cluster is in containers.
  */
 public final class InstanceLinks implements AutoCloseable {
-    /** Outgoing connections never use this address, so they cannot take the port of a link while it is cut. */
-    private static final InetSocketAddress ANY_PORT = InetSocketAddress.createUnresolved("127.1.0.1", 0);
-
     private final BrokerCluster cluster;
     private final LinkMesh mesh;
     private final Map<LinkId, TlsGateway> gateways = new ConcurrentHashMap<>();
@@ -39,7 +37,7 @@ public final class InstanceLinks implements AutoCloseable {
         for (int number = 1; number <= instances && areAllowed(); number++) {
             Map<LinkId, Integer> brokers = brokersOf(number);
             mesh.add(brokers.entrySet().stream()
-                    .map(link -> new LinkEndpoint(link.getKey(), ANY_PORT, cluster.directAddress(link.getValue())))
+                    .map(link -> new LinkEndpoint(link.getKey(), freeAddress(), cluster.directAddress(link.getValue())))
                     .toList());
             Map<LinkId, String> advertised = new HashMap<>();
             brokers.forEach((link, broker) -> {
@@ -62,8 +60,13 @@ public final class InstanceLinks implements AutoCloseable {
         mesh.registerService(id, name);
         mesh.add(IntStream.rangeClosed(1, instances)
                 .mapToObj(number -> new LinkEndpoint(
-                        new LinkId(InstanceNames.name(number), Integer.toString(id)), ANY_PORT, address))
+                        new LinkId(InstanceNames.name(number), Integer.toString(id)), freeAddress(), address))
                 .toList());
+    }
+
+    /** A simulated network chooses the port itself, so that it does not depend on earlier runs. */
+    private InetSocketAddress freeAddress() {
+        return LoopbackPorts.address(cluster.programHost().isPresent() ? 0 : LoopbackPorts.next());
     }
 
     /** Returns how the instance with a number connects. */

@@ -20,7 +20,7 @@ final class LocalHost implements RunningProgram.Host {
 
     @Override
     public List<TcpConnection> connections() {
-        return ConnectionTable.all();
+        return ConnectionTable.toThisProcess();
     }
 
     @Override

@@ -71,15 +71,15 @@ public record ShellCommand(
             throws InterruptedException {
         try (OrphanGuard guard = OrphanGuard.start()) {
             ProcessBuilder builder = new ProcessBuilder(
-                            Stream.concat(SHELL.stream(), Stream.of(command)).toList())
+                            guard.guarded(Stream.concat(SHELL.stream(), Stream.of(command)).toList()))
                     .directory(environment.application().directory().toFile())
                     .redirectInput(Files.write(file(".in"), input).toFile())
                     .redirectOutput(file(".out").toFile())
                     .redirectError(file(".log").toFile());
             variables.forEach((variable, value) -> builder.environment().put(variable, realPaths.apply(value)));
-            builder.environment().putAll(guard.environment());
             Process process = builder.start();
             try {
+                guard.addGroup(process);
                 if (!await(process, stopRequested)) {
                     return failed("did not finish within " + timeout.toSeconds() + " s", OptionalInt.empty());
                 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An existing cluster that Sunder did not start. Its brokers are numbered from 1 in the order of their real ids. Sunder
@@ -24,6 +25,7 @@ public final class AttachedCluster extends BrokerCluster {
     private final SortedMap<Integer, InetSocketAddress> brokers;
     private final Map<String, String> security;
     private final LinkMesh mesh;
+    private final List<Integer> linkPorts;
 
     /**
      * Queries the cluster for its brokers.
@@ -36,6 +38,7 @@ public final class AttachedCluster extends BrokerCluster {
         this.security = spec.properties();
         this.mesh = mesh;
         this.brokers = target.brokers(security);
+        this.linkPorts = Stream.generate(LoopbackPorts::next).limit(brokers.size()).toList();
         if (brokers.size() != spec.brokers()) {
             throw new ClusterException(
                     "the scenario has " + spec.brokers() + " brokers, but " + target.servers() + " reports "
@@ -61,9 +64,8 @@ public final class AttachedCluster extends BrokerCluster {
         if (!BootstrapTarget.allowsLinks(security)) {
             return List.of();
         }
-        InetSocketAddress anyPort = InetSocketAddress.createUnresolved("127.0.0.1", 0);
         return nodes().stream()
-                .map(broker -> new LinkEndpoint(link(broker), anyPort, directAddress(broker.id())))
+                .map(broker -> new LinkEndpoint(link(broker), LoopbackPorts.address(linkPorts.get(broker.id() - 1)), directAddress(broker.id())))
                 .toList();
     }
 

@@ -1,9 +1,10 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.io.files.ClusterException;
-import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -54,26 +56,24 @@ public final class ConnectionTable {
      */
     public static Map<Long, List<TcpConnection>> of(Set<Long> pids) {
         try {
-            if (Files.isReadable(PROC.resolve("net/tcp")) && Files.isDirectory(PROC.resolve("self/fd"))) {
+            if (hasKernelTable()) {
                 return fromKernel(pids);
             }
-            if (hasProgram("lsof")) {
+            if (CommandOutput.hasProgram("lsof")) {
                 return fromLsof(pids);
             }
         } catch (IOException e) {
             throw new ClusterException(
-                    "cannot inspect the nodes' connections: " + e
-                            + "; did a node exit, or does it run as another user?",
+                    "cannot inspect the connections of a process: " + e
+                            + "; did it exit, or does it run as another user?",
                     e);
         }
         throw new ClusterException("cannot list connections: this system has neither /proc/net/tcp nor the"
-                + " program lsof; install lsof so that the link mesh can be verified");
+                + " program lsof; install lsof so that the use of the links can be verified");
     }
 
-    private static boolean hasProgram(String name) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return List.of(path.split(File.pathSeparator, -1)).stream()
-                .anyMatch(directory -> !directory.isEmpty() && Files.isExecutable(Path.of(directory, name)));
+    private static boolean hasKernelTable() {
+        return Files.isReadable(PROC.resolve("net/tcp")) && Files.isDirectory(PROC.resolve("self/fd"));
     }
 
     private static Map<Long, List<TcpConnection>> fromKernel(Set<Long> pids) throws IOException {
@@ -89,8 +89,17 @@ public final class ConnectionTable {
         return found;
     }
 
-    /** Returns the established connections that any process holds. Requires Linux. */
-    public static List<TcpConnection> all() {
+    /**
+     * Returns established connections that include all those of any process to this one. {@code lsof} does not see the
+     * processes of other users, so it is asked for this process's end of each connection.
+     */
+    public static List<TcpConnection> toThisProcess() {
+        if (!hasKernelTable()) {
+            return of(Set.of(ProcessHandle.current().pid())).values().stream()
+                    .flatMap(List::stream)
+                    .map(own -> new TcpConnection(own.remote(), own.local()))
+                    .toList();
+        }
         Map<Long, TcpConnection> table =
                 ClusterException.wrapIo("cannot list the connections", ConnectionTable::kernelTable);
         table.remove(ORPHANED);
@@ -154,10 +163,19 @@ public final class ConnectionTable {
         return new InetSocketAddress(Addresses.fromBytes(bytes.array()), port);
     }
 
+    /** The status of lsof is the same after a failure as without matches, so it must find a socket that is known to exist. */
     private static Map<Long, List<TcpConnection>> fromLsof(Set<Long> pids) throws IOException {
-        String list = pids.stream().map(String::valueOf).collect(Collectors.joining(","));
-        List<String> lsof = List.of("lsof", "-nP", "-iTCP", "-sTCP:ESTABLISHED", "-a", "-p", list, "-Fpn");
-        return parseLsof(CommandOutput.withoutErrors(lsof).text());
+        long self = ProcessHandle.current().pid();
+        String list = Stream.concat(Stream.of(self), pids.stream()).distinct().map(String::valueOf).collect(Collectors.joining(","));
+        List<String> lsof = List.of("lsof", "-nP", "-iTCP", "-sTCP:ESTABLISHED,LISTEN", "-a", "-p", list, "-Fpn");
+        try (ServerSocket known = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Map<Long, List<TcpConnection>> found = parseLsof(CommandOutput.withoutErrors(lsof).text());
+            if (!found.containsKey(self)) {
+                throw new ClusterException("lsof does not work: it does not list the open port " + known.getLocalPort());
+            }
+            found.keySet().retainAll(pids);
+            return found;
+        }
     }
 
     /** Parses lsof's output: {@code pPID} starts a process, and {@code nLOCAL->REMOTE} is one of its connections. */

@@ -37,7 +37,7 @@ public interface RunningProgram {
         /** Starts a shell command with further variables, and appends its output to a log. */
         RunningProgram start(String name, String command, Path directory, Map<String, String> variables, Path log);
 
-        /** Returns the established connections that any process holds. */
+        /** Returns established connections that include all those of any process to a link. */
         List<TcpConnection> connections();
 
         /** Returns the established connections of some {@link #processes}. */

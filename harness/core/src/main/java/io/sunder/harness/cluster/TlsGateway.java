@@ -11,7 +11,7 @@ import java.net.ServerSocket;
  */
 public final class TlsGateway implements AutoCloseable {
     /** The address of all gateways. */
-    static final String HOST = "127.1.0.1";
+    static final String HOST = "127.0.0.1";
 
     private final ServerSocket listener;
     private final TcpRelay relay;

@@ -2,7 +2,9 @@ package io.sunder.harness.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.runtime.process.ProcessIdentity;
 import io.sunder.harness.runtime.process.ProcessSession;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
@@ -22,6 +24,8 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shell commands as instances. */
 class DeploymentTest {
@@ -73,7 +77,23 @@ class DeploymentTest {
     }
 
     private static boolean isSuspended(ProcessIdentity process) {
-        return read(Path.of("/proc/" + process.pid() + "/stat")).contains(") T ");
+        return ps("state", process).startsWith("T");
+    }
+
+    private static String ps(String column, ProcessIdentity process) {
+        List<String> command = List.of("ps", "-o", column + "=", "-p", Long.toString(process.pid()));
+        return ClusterException.wrapIo("ps failed", () -> CommandOutput.of(command)).text();
+    }
+
+    /** Ctrl-C goes to the process group of the harness. */
+    @Test
+    void instancesAndCommandsLeadTheirOwnProcessGroups() throws InterruptedException {
+        start("echo $$ > main; sleep 600", 1);
+        assertThat(ps("pgid", process("main"))).isEqualTo(line("main"));
+
+        var environment = Deployments.environment("command: x", directory, number -> 1);
+        var command = new ShellCommand("setup", "test $(ps -o pgid= -p $$) = $$", environment, Map.of(), Duration.ofSeconds(30));
+        assertThat(command.run(List.of(), () -> false)).isInstanceOf(ShellCommand.Printed.class);
     }
 
     @Test
@@ -85,9 +105,10 @@ class DeploymentTest {
         assertThat(line("2")).isEqualTo("k://127.0.0.1:2 127.0.0.1:2 " + data);
     }
 
-    @Test
-    void pauseAndKillReachTheChildrenOfAWrapper() {
-        Instance instance = start("sleep 600 & echo $! > child; wait", 1).get(1);
+    @ParameterizedTest
+    @ValueSource(strings = {"%s & wait", "(env -i %s &); sleep 600", "env -i perl -e 'setpgrp; exec @ARGV' %s & wait"})
+    void pauseAndKillReachTheChildrenOfAWrapper(String wrapper) {
+        Instance instance = start(wrapper.replace("%s", "sh -c 'echo $$ > child; exec sleep 600'"), 1).get(1);
         ProcessIdentity child = process("child");
 
         instance.pause();
@@ -96,7 +117,7 @@ class DeploymentTest {
         assertThat(isSuspended(child)).isFalse();
         instance.kill();
 
-        assertThat(child.isAlive()).isFalse();
+        assertThat(ps("state", child)).matches("(Z.*)?");
         assertThat(changes)
                 .containsExactly(
                         InstanceState.STARTED, InstanceState.PAUSED, InstanceState.RESUMED, InstanceState.KILLED);
@@ -118,7 +139,7 @@ class DeploymentTest {
     @Test
     void closingKillsAPausedInstanceAndItsDaemon() {
         Deployment instances =
-                start("(setsid sh -c 'echo $$ > daemon; exec sleep 600' &); echo $$ > main; sleep 600", 1);
+                start("(perl -MPOSIX -e 'setsid; exec @ARGV' sh -c 'echo $$ > daemon; exec sleep 600' &); echo $$ > main; sleep 600", 1);
         List<ProcessIdentity> processes = List.of(process("daemon"), process("main"));
         instances.get(1).pause();
 
@@ -137,22 +158,24 @@ class DeploymentTest {
         try {
             line("paused");
             ProcessIdentity instance = process("main");
+            ProcessIdentity daemon = process("daemon");
 
             harness.destroyForcibly();
 
-            await(() -> !instance.isAlive());
+            await(() -> !instance.isAlive() && !daemon.isAlive());
         } finally {
             harness.destroyForcibly();
         }
     }
 
-    /** Pauses a program that has cleared its environment, and with it the guard's mark. */
+    /** Pauses a program that has started a daemon and then cleared its environment, and with it the guard's mark. */
     static final class PausingHarness {
         private PausingHarness() {}
 
         public static void main(String[] args) throws IOException, InterruptedException {
             Path main = Path.of("main");
-            String command = "exec env -i /bin/sh -c 'echo $$ > main; exec sleep 600'";
+            String command = "(perl -MPOSIX -e 'setsid; exec @ARGV' perl -e '$| = 1; print qq($$\\n); sleep 600' > daemon &);"
+                    + " until [ -s daemon ]; do sleep 0.1; done; exec env -i /bin/sh -c 'echo $$ > main; exec sleep 600'";
             ProcessSession session = ProcessSession.start(command, Path.of("."), Map.of(), Path.of("log"));
             while (main.toFile().length() == 0) {
                 Thread.sleep(10);
@@ -180,8 +203,8 @@ class DeploymentTest {
     @Test
     void standardInputStaysOpen() {
         Instance instance =
-                start("timeout 0.3 cat; echo $? > status; sleep 600", 1).get(1);
-        assertThat(line("status")).isEqualTo("124");
+                start("perl -e 'alarm 1; <STDIN>'; echo $? > status; sleep 600", 1).get(1);
+        assertThat(line("status")).isEqualTo("142");
         assertThat(instance.isAlive()).isTrue();
     }
 

@@ -146,7 +146,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 clientConfig.ifPresent(file -> environment.put("SUNDER_CLIENT_CONFIG", file.toString()));
                 environment.put("SUNDER_HISTORY", appended.toString());
                 environment.put("SUNDER_RUN", runPath.toString());
-                guard = Optional.of(new OrphanGuard(runPath.toAbsolutePath().toString()));
+                guard = Optional.of(OrphanGuard.start());
                 environment.putAll(guard.get().environment());
                 process = Optional.of(builder.start());
             }

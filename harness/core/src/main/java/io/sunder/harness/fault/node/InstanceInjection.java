@@ -6,6 +6,7 @@ import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.event.FaultEffects;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Kills, pauses or stops instances of the application. It has no effects, because it excuses nothing in the cluster. */
@@ -71,7 +74,7 @@ class InstanceInjection implements Injection {
                     instance.pause();
                     prove(
                             instance,
-                            instance.connectionsOfOtherProcesses(),
+                            instance::connectionsOfOtherProcesses,
                             " was paused and its processes were suspended");
                 }
                 case STOP -> instance.terminate();
@@ -103,13 +106,20 @@ class InstanceInjection implements Injection {
 
     /** The threads of a killed process may hold its sockets a little longer than the process is listed. */
     private void proveEnd(Instance instance, String proof) {
-        Deadline.after(CLOSE_TIMEOUT)
-                .await(() -> instance.connections() == 0, POLL_INTERVAL, "ending " + instance.name());
-        prove(instance, instance.connections(), proof);
+        BooleanSupplier closed = () -> instance.connections() == 0;
+        LongSupplier remaining = () -> Deadline.after(CLOSE_TIMEOUT).await(closed, POLL_INTERVAL, "ending " + instance.name()) ? 0 : instance.connections();
+        prove(instance, remaining, proof);
     }
 
     /** A command such as {@code docker compose up} only attaches to the process that does the work. */
-    private void prove(Instance instance, long unaffectedConnections, String proof) {
+    private void prove(Instance instance, LongSupplier count, String proof) {
+        long unaffectedConnections;
+        try {
+            unaffectedConnections = count.getAsLong();
+        } catch (ClusterException e) {
+            whyNoWitness = Optional.of("another process may hold connections of " + instance.describe() + ": " + e.getMessage());
+            return;
+        }
         if (unaffectedConnections == 0) {
             proofs.put(instance, proof);
         } else {

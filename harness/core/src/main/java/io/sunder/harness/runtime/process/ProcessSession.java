@@ -4,15 +4,11 @@ import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
-import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -20,27 +16,11 @@ import java.util.stream.Collectors;
 
 /**
  * A shell command in its own session, so that signals reach the children of a wrapper script. An {@link OrphanGuard}
- * kills the processes that leave the session, and all of them if this JVM exits. Requires Linux's {@code /proc}.
+ * kills the processes that leave the session, and all of them if this JVM exits.
  */
 public final class ProcessSession implements RunningProgram {
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-
-    /** A process that has not exited. */
-    private record Member(long pid, long session, boolean suspended) {
-        static Optional<Member> read(long pid) {
-            try {
-                String stat = Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
-                // The name is followed by the state, the parent, the group and the session.
-                String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 5);
-                return "ZX".contains(fields[0])
-                        ? Optional.empty()
-                        : Optional.of(new Member(pid, Long.parseLong(fields[3]), fields[0].equalsIgnoreCase("T")));
-            } catch (IOException exited) {
-                return Optional.empty();
-            }
-        }
-    }
 
     private final Process leader;
     private final OrphanGuard guard;
@@ -58,21 +38,20 @@ public final class ProcessSession implements RunningProgram {
      * @param environment variables to add to the harness's environment
      */
     public static ProcessSession start(String command, Path directory, Map<String, String> environment, Path log) {
-        if (Member.read(ProcessHandle.current().pid()).isEmpty()) {
-            throw new ClusterException("an application's command needs Linux, whose /proc lists its processes");
+        if (OrphanGuard.NEW_SESSION.isEmpty()) {
+            throw new ClusterException("an application's command needs a session of its own; install setsid or perl");
         }
         OrphanGuard guard = OrphanGuard.start();
-        ProcessBuilder builder = new ProcessBuilder("setsid", "/bin/sh", "-c", command)
+        ProcessBuilder builder = new ProcessBuilder(guard.guarded(List.of("/bin/sh", "-c", command)))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
-        builder.environment().putAll(guard.environment());
         try {
             Process leader = ClusterException.wrapIo("cannot start the command in " + directory, builder::start);
-            guard.alsoRun("kill -KILL -" + leader.pid());
+            guard.addGroup(leader);
             ProcessSession session = new ProcessSession(leader, guard);
-            session.await("start", () -> !leader.isAlive() || !session.members().isEmpty());
+            session.await("start", () -> !leader.isAlive() || session.members().stream().anyMatch(member -> member.group() == leader.pid()));
             return session;
         } catch (RuntimeException e) {
             guard.close();
@@ -90,7 +69,7 @@ public final class ProcessSession implements RunningProgram {
 
     @Override
     public Set<Long> processes() {
-        return members().stream().map(Member::pid).collect(Collectors.toSet());
+        return members().stream().map(SessionMember::pid).collect(Collectors.toSet());
     }
 
     @Override
@@ -119,20 +98,17 @@ public final class ProcessSession implements RunningProgram {
         }
     }
 
-    private List<Member> members() {
-        return ProcessHandle.allProcesses()
-                .flatMap(process -> Member.read(process.pid()).stream())
-                .filter(member -> member.session() == leader.pid())
-                .toList();
+    private List<SessionMember> members() {
+        return SessionMember.of(leader.pid(), guard.assignment());
     }
 
-    private List<Member> suspended(boolean expected) {
+    private List<SessionMember> suspended(boolean expected) {
         return members().stream()
                 .filter(member -> member.suspended() == expected)
                 .toList();
     }
 
-    private boolean isDoneElseSignal(String signal, List<Member> remaining) {
+    private boolean isDoneElseSignal(String signal, List<SessionMember> remaining) {
         if (!remaining.isEmpty()) {
             signal(signal, remaining);
         }
@@ -140,7 +116,7 @@ public final class ProcessSession implements RunningProgram {
     }
 
     /** Signals the leader's group, and members that may have another group. Any of them may have exited. */
-    private void signal(String signal, List<Member> members) {
+    private void signal(String signal, List<SessionMember> members) {
         String pids = members.stream().map(member -> " " + member.pid()).collect(Collectors.joining());
         List<String> command = List.of("/bin/sh", "-c", "kill -" + signal + " -" + leader.pid() + pids);
         ClusterException.wrapIo("cannot send SIG" + signal, () -> CommandOutput.of(command));
