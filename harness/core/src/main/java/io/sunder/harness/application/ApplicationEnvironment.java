@@ -4,24 +4,21 @@ import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.cluster.LoopbackPorts;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
-import io.sunder.harness.runtime.container.ApplicationImage;
 import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Application.Launch;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
 /** The directory, the ports and the variables of one application in one run. */
 public final class ApplicationEnvironment {
@@ -59,9 +56,9 @@ public final class ApplicationEnvironment {
                 .services()
                 .forEach(service -> services.put(
                         service.name(),
-                        new InetSocketAddress(
-                                InetAddress.getLoopbackAddress(),
-                                service.port().orElseGet(LoopbackPorts::next))));
+                        LoopbackPorts.address(service.port()
+                                .filter(any -> service.launch().image().isEmpty())
+                                .orElseGet(LoopbackPorts::next))));
         this.direct = new Routes(kafka, services);
         this.instancePorts =
                 application.instances().stream().map(any -> LoopbackPorts.next()).toList();
@@ -104,12 +101,28 @@ public final class ApplicationEnvironment {
                 application.instances().get(number - 1).launch().environment());
     }
 
-    Map<String, String> ofService(Service service) {
-        return variables(
-                NO_INSTANCE,
-                Objects.requireNonNull(direct.services().get(service.name())).getPort(),
-                0,
-                service.launch().environment());
+    /** Returns the variables of a service or its readiness check. In an image, they have different ports. */
+    Map<String, String> ofService(Service service, int port) {
+        return variables(NO_INSTANCE, port, 0, service.launch().environment());
+    }
+
+    /** Returns the address of a service on this machine. */
+    InetSocketAddress address(Service service) {
+        return Objects.requireNonNull(direct.services().get(service.name()));
+    }
+
+    List<Integer> instancePorts() {
+        return instancePorts;
+    }
+
+    /** Returns the fixed addresses, each with its destinations among the routes of a client. */
+    Map<String, Function<Routes, List<InetSocketAddress>>> fixedAddresses() {
+        Map<String, Function<Routes, List<InetSocketAddress>>> fixed = new LinkedHashMap<>();
+        application.bootstrap().ifPresent(address -> fixed.put(address, Routes::brokers));
+        for (Service service : application.services()) {
+            service.address().ifPresent(address -> fixed.put(address, routes -> List.of(routes.services().get(service.name()))));
+        }
+        return fixed;
     }
 
     private int portOf(Program program, long turn) {
@@ -148,18 +161,5 @@ public final class ApplicationEnvironment {
             expanded = expanded.replace("${" + variable.getKey() + "}", variable.getValue());
         }
         return expanded;
-    }
-
-    /**
-     * Returns what starts a program or a service anew, and appends its output to a log.
-     *
-     * @throws ClusterException if its image is unavailable
-     */
-    Supplier<RunningProgram> launcher(
-            String name, Launch launch, Map<String, String> variables, Path log, ClusterProgress progress) {
-        Optional<ApplicationImage> image = launch.image().map(given -> ApplicationImage.find(given, data, progress));
-        return () -> image.isPresent()
-                ? image.get().start(name, launch.command(), variables, log)
-                : host.start(name, launch.command().orElseThrow(), application.directory(), variables, log);
     }
 }

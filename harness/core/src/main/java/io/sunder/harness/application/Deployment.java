@@ -1,7 +1,9 @@
 package io.sunder.harness.application;
 
+import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.runtime.container.ApplicationNetwork;
+import io.sunder.harness.runtime.container.ProgramContainer;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Program;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +34,8 @@ public final class Deployment implements AutoCloseable {
     private static final Duration RESTART_BACKOFF = Duration.ofSeconds(2);
 
     private final ApplicationEnvironment environment;
-    private final ClusterProgress progress;
+    private final Optional<ApplicationContainers> containers;
+    private final SharedData data;
     private final List<Instance> instances;
     private final CrashPointLog crashPoints;
     private final List<ServiceProcess> services = new CopyOnWriteArrayList<>();
@@ -49,17 +54,21 @@ public final class Deployment implements AutoCloseable {
     /**
      * Prepares the instances without starting them.
      *
+     * @param network is called only if the application has an image
      * @throws ClusterException if an image is unavailable
      */
-    public Deployment(ApplicationEnvironment environment, Instance.Listener listener, ClusterProgress progress) {
+    public Deployment(ApplicationEnvironment environment, Instance.Listener listener, Supplier<ApplicationNetwork> network) {
         this.environment = environment;
-        this.progress = progress;
         this.crashPoints = new CrashPointLog(environment);
         Application application = environment.application();
         if (application.programs().stream().anyMatch(program -> program.launch().image().isEmpty())) {
             // Witnesses and fixed addresses need this list, so fail now if the system has none.
             var unused = environment.host().connections();
         }
+        boolean hasImages = application.launches().stream().anyMatch(launch -> launch.image().isPresent());
+        Optional<ApplicationNetwork> joined = hasImages ? Optional.of(network.get()) : Optional.empty();
+        this.containers = joined.map(this::prepareContainers);
+        this.data = new SharedData(environment, joined);
         List<Instance> prepared = new ArrayList<>();
         for (Program program : application.instances()) {
             int number = prepared.size() + 1;
@@ -72,11 +81,43 @@ public final class Deployment implements AutoCloseable {
                     log,
                     environment,
                     crashPoints,
-                    environment.launcher(name, program.launch(), environment.ofInstance(number), log, progress),
+                    container(name),
+                    () -> launch(name, program.launch(), environment.ofInstance(number), log),
                     listener));
         }
         this.instances = List.copyOf(prepared);
         var unused = supervisor.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private ApplicationContainers prepareContainers(ApplicationNetwork network) {
+        try {
+            closers.push(network::close);
+            return new ApplicationContainers(environment, network);
+        } catch (RuntimeException e) {
+            try (network) {
+                throw e;
+            }
+        }
+    }
+
+    private Optional<ProgramContainer> container(String name) {
+        return containers.flatMap(all -> all.of(name));
+    }
+
+    private RunningProgram launch(String name, Application.Launch launch, Map<String, String> variables, Path log) {
+        Optional<ProgramContainer> container = container(name);
+        return container.isPresent()
+                ? container.get().start(launch.command(), data.forContainer(variables), log)
+                : environment.host().start(name, launch.command().orElseThrow(), environment.application().directory(), variables, log);
+    }
+
+    public SharedData data() {
+        return data;
+    }
+
+    /** Returns why a program in an image is cut off through no fault of its own, if one is. */
+    public Optional<String> containerFailure() {
+        return containers.flatMap(ApplicationContainers::failure);
     }
 
     /** Returns the instances in the order of their numbers. */
@@ -100,12 +141,7 @@ public final class Deployment implements AutoCloseable {
 
     /** Starts listening on the application's fixed addresses. Throws {@link ClusterException} if one is unavailable. */
     public void listen() {
-        environment.application().bootstrap().ifPresent(address -> listen(address, Routes::brokers));
-        for (Service service : environment.application().services()) {
-            service.address()
-                    .ifPresent(address ->
-                            listen(address, routes -> List.of(routes.services().get(service.name()))));
-        }
+        environment.fixedAddresses().forEach(this::listen);
     }
 
     private void listen(String address, Function<Routes, List<InetSocketAddress>> destinations) {
@@ -124,7 +160,7 @@ public final class Deployment implements AutoCloseable {
 
     /** Starts a service without waiting for it. Throws {@link ClusterException} if it cannot be launched. */
     public ServiceProcess start(Service service) {
-        ServiceProcess process = new ServiceProcess(service, environment, progress);
+        ServiceProcess process = new ServiceProcess(service, environment, (variables, log) -> launch(ServiceProcess.name(service), service.launch(), variables, log));
         services.add(process);
         closers.push(process::close);
         return process;

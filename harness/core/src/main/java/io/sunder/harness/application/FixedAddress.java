@@ -1,12 +1,11 @@
 package io.sunder.harness.application;
 
-import io.sunder.harness.cluster.TcpRelay;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.proxy.TcpRelay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.function.Function;
  */
 final class FixedAddress implements AutoCloseable {
     private final List<TcpRelay> relays = new ArrayList<>();
-    private final AtomicInteger turn = new AtomicInteger();
 
     /**
      * Starts listening.
@@ -33,20 +31,26 @@ final class FixedAddress implements AutoCloseable {
             throw new ClusterException("the application's address " + address
                     + " is not on this machine; add the line '127.0.0.1 " + given.getHostString() + "' to /etc/hosts");
         }
-        Function<Socket, InetSocketAddress> next = client -> {
-            List<InetSocketAddress> all = destinations.apply(client.getRemoteSocketAddress());
-            return all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
-        };
+        TcpRelay.Upstream next = inTurn(destinations);
         ServerSocket listener = ClusterException.wrapIo(
                 "cannot listen on the application's address " + address + ", which only one run at a time can use",
                 () -> new ServerSocket(given.getPort(), 0, given.getAddress()));
-        relays.add(new TcpRelay(listener, next, client -> client));
+        relays.add(new TcpRelay(listener, next));
         try {
             relays.add(new TcpRelay(
-                    new ServerSocket(given.getPort(), 0, InetAddress.getAllByName("::1")[0]), next, client -> client));
+                    new ServerSocket(given.getPort(), 0, InetAddress.getAllByName("::1")[0]), next));
         } catch (IOException noIpv6) {
             // Clients then resolve localhost to the other address.
         }
+    }
+
+    /** Connects to each of a client's destinations in turn. */
+    static TcpRelay.Upstream inTurn(Function<SocketAddress, List<InetSocketAddress>> destinations) {
+        AtomicInteger turn = new AtomicInteger();
+        return client -> {
+            List<InetSocketAddress> all = destinations.apply(client.getRemoteSocketAddress());
+            return TcpRelay.connect(all.get(Math.floorMod(turn.getAndIncrement(), all.size())));
+        };
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.runtime.container.ProgramContainer;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
@@ -53,6 +54,7 @@ public final class Instance {
     private final Routes routes;
     private final RunningProgram.Host host;
     private final CrashPointLog crashPoints;
+    private final Optional<ProgramContainer> container;
     private final Supplier<RunningProgram> launcher;
     private final Listener listener;
 
@@ -73,6 +75,7 @@ public final class Instance {
             Path log,
             ApplicationEnvironment environment,
             CrashPointLog crashPoints,
+            Optional<ProgramContainer> container,
             Supplier<RunningProgram> launcher,
             Listener listener) {
         this.number = number;
@@ -81,6 +84,7 @@ public final class Instance {
         this.host = environment.host();
         this.crashPoints = crashPoints;
         this.log = log;
+        this.container = container;
         this.launcher = launcher;
         this.listener = listener;
     }
@@ -157,6 +161,9 @@ public final class Instance {
 
     /** Returns the number of connections on its links, whichever process holds them. Sunder's own do not count. */
     public long connections() {
+        if (container.isPresent()) {
+            return container.get().connections().stream().map(TcpConnection::remote).filter(routes::contains).count();
+        }
         return connectionsOutside(Set.of());
     }
 

@@ -4,7 +4,6 @@ import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.workloads.application.Application.Service;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,8 +11,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** One running service of an application. Faults do not end it, and it does not outlive this JVM. Thread-safe. */
 public final class ServiceProcess implements AutoCloseable {
@@ -31,31 +30,32 @@ public final class ServiceProcess implements AutoCloseable {
     /**
      * Starts a service.
      *
+     * @param launcher starts it with some variables and a log
      * @throws ClusterException if it cannot be launched, or another server has its port
      */
-    ServiceProcess(Service service, ApplicationEnvironment environment, ClusterProgress progress) {
+    ServiceProcess(Service service, ApplicationEnvironment environment, BiFunction<Map<String, String>, Path, RunningProgram> launcher) {
         this.service = service;
         this.environment = environment;
-        this.log = environment.file("service-" + service.name() + ".log");
+        this.log = environment.file(name(service) + ".log");
         if (acceptsConnections()) {
             throw new ClusterException("the port " + address().getPort() + " of the service " + service.name()
                     + " is in use; stop that server, or let the service listen on $SUNDER_PORT");
         }
-        this.program = environment
-                .launcher(service.name(), service.launch(), environment.ofService(service), log, progress)
-                .get();
+        this.program = launcher.apply(environment.ofService(service, service.port().orElse(address().getPort())), log);
+    }
+
+    /** Returns the name of a service's log and container. */
+    static String name(Service service) {
+        return "service-" + service.name();
     }
 
     private InetSocketAddress address() {
-        return Objects.requireNonNull(environment
-                .routes(ApplicationEnvironment.NO_INSTANCE)
-                .services()
-                .get(service.name()));
+        return environment.address(service);
     }
 
-    /** Returns the variables of the service and of its readiness check. */
+    /** Returns the variables of its readiness check. */
     public Map<String, String> variables() {
-        return environment.ofService(service);
+        return environment.ofService(service, address().getPort());
     }
 
     /** Returns whether its port accepts a connection. */

@@ -1,6 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.proxy.TcpRelay;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -23,7 +24,7 @@ public final class TlsGateway implements AutoCloseable {
                 "cannot listen for TLS on " + HOST, () -> new ServerSocket(0, 0, InetAddress.getByName(HOST)));
         this.relay = new TcpRelay(
                 listener,
-                client -> upstream,
+                client -> TcpRelay.connect(upstream),
                 client -> certificate.context().getSocketFactory().createSocket(client, null, true));
     }
 

@@ -1,6 +1,8 @@
 package io.sunder.harness.application;
 
 import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.container.ApplicationNetwork;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.workloads.application.Application;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ public final class Deployments {
 
     /** Starts the instances. */
     public static Deployment start(ApplicationEnvironment environment, Instance.Listener listener) {
-        Deployment deployment = new Deployment(environment, listener, step -> {});
+        Deployment deployment = new Deployment(environment, listener, () -> ApplicationNetwork.create(ImageSettings.of(System.getenv()), step -> {}));
         deployment.all().forEach(Instance::start);
         return deployment;
     }

@@ -1,6 +1,7 @@
 package io.sunder.harness.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.cluster.Deadline;
@@ -8,11 +9,13 @@ import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,15 +37,13 @@ class InstanceContainerIT {
                 Deployments.command(COMMAND) + ", image: '" + image + "'", directory, number -> 1);
         try (Deployment instances = Deployments.start(environment, (one, change) -> {})) {
             Instance instance = instances.get(1);
-            Path ticks = environment.data().resolve("ticks");
-
+            LongSupplier ticks = () -> new File(instances.data().forReading(environment.ofCommand(0)).get("SUNDER_DATA"), "ticks").length();
             awaitGrowth(ticks);
-            assertThat(Files.getOwner(ticks)).isEqualTo(Files.getOwner(directory));
 
             instance.pause();
-            long size = Files.size(ticks);
+            long size = ticks.getAsLong();
             Thread.sleep(500);
-            assertThat(ticks).hasSize(size);
+            assertThat(ticks.getAsLong()).isEqualTo(size);
             instance.resume();
             awaitGrowth(ticks);
 
@@ -56,16 +57,19 @@ class InstanceContainerIT {
                     .filteredOn("    started 127.0.0.1:1"::equals)
                     .hasSize(2);
 
+            Files.createFile(environment.data().resolve("ticks"));
+            assertThatThrownBy(ticks::getAsLong).hasMessageContaining("both on this machine and in a container");
+
             instance.start();
             instance.pause();
         }
         assertThat(daemon.client().listContainersCmd().withShowAll(true).exec())
-                .noneMatch(container -> container.getNames()[0].endsWith("-instance-1"));
+                .noneMatch(container -> container.getNames()[0].contains("-instance-1"));
     }
 
-    private static void awaitGrowth(Path file) {
-        long size = file.toFile().length();
-        await(() -> file.toFile().length() > size);
+    private static void awaitGrowth(LongSupplier length) {
+        long size = length.getAsLong();
+        await(() -> length.getAsLong() > size);
     }
 
     private static void await(BooleanSupplier condition) {

@@ -133,8 +133,9 @@ class InstanceFaultsTest {
             throws IOException {
         try (ServerSocket link = new ServerSocket(0);
                 LinkMesh mesh = LinkMesh.embedded()) {
-            String worker = "[ -e once ] || { touch once; env -i setsid bash -c 'read -r < /dev/tcp/127.0.0.1/"
-                    + link.getLocalPort() + "' & }; exec sleep 600";
+            String worker = "[ -e once ] || { touch once; (env -i perl -MPOSIX -e 'setsid; exec @ARGV' "
+                    + "bash -c 'read -r < /dev/tcp/127.0.0.1/"
+                    + link.getLocalPort() + "' &); }; exec sleep 600";
             link.setSoTimeout(30_000);
             try (var instances = Deployments.start(
                             Deployments.environment(

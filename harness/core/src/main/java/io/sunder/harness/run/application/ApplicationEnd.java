@@ -94,7 +94,7 @@ final class ApplicationEnd {
                 results = new ResultWait(settle());
             }
             String state = obstacle.orElse(describe(backlog.remaining()));
-            if (hasStalled(backlog)) {
+            if (hasStalled(backlog) && interference().isEmpty()) {
                 return stalled(backlog, obstacle.isEmpty(), state, complete);
             }
             Optional<CatchUp> failure = interference()
@@ -122,6 +122,7 @@ final class ApplicationEnd {
     private Optional<String> interference() {
         return Optional.of("the run was stopped")
                 .filter(any -> run.stop().isRequested())
+                .or(running.deployment()::containerFailure)
                 .or(() -> running.deployment().services().stream()
                         .flatMap(service -> service.exit().stream())
                         .findFirst())

@@ -11,6 +11,7 @@ import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.Application.Program;
 import io.sunder.workloads.application.Application.Service;
 import io.sunder.workloads.application.Output;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -62,12 +63,14 @@ final class ApplicationStart {
                 start(service);
             }
             if (application.setup().isPresent()) {
+                List<Path> earlier = running.deployment().data().entries();
                 running.lines(
                         running.command(
                                 "setup",
                                 application.setup().get(),
                                 running.environment().ofCommand(0)),
                         List.of());
+                running.deployment().data().handOver(earlier);
             }
         } catch (ClusterException | ListingException e) {
             throw running.failure(String.valueOf(e.getMessage()));
@@ -219,6 +222,9 @@ final class ApplicationStart {
 
     /** A program that has connected may exit with status 0 at the end of its input, and is then started again. */
     private void requireAlive(String obstacle) {
+        running.deployment().containerFailure().ifPresent(problem -> {
+            throw new ClusterException(problem);
+        });
         running.deployment().services().stream()
                 .flatMap(service -> service.exit().stream())
                 .findFirst()

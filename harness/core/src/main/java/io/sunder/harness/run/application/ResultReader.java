@@ -104,7 +104,7 @@ final class ResultReader {
         return running.command(
                 setting + (running.application().outputs().size() > 1 ? " of " + output.name() : ""),
                 command,
-                variables);
+                running.deployment().data().forReading(variables));
     }
 
     private Listing ofLines(Output output, List<String> lines, List<ApplicationResult> deadLetters) {

@@ -9,6 +9,7 @@ import io.sunder.harness.link.trace.InstanceActivity;
 import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.runtime.container.ApplicationNetwork;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.ApplicationTopics;
@@ -56,7 +57,7 @@ final class RunningApplication implements AutoCloseable {
                                     .get(name)),
                             application.instances().size());
         }
-        this.deployment = new Deployment(environment, listener, run.console()::progress);
+        this.deployment = new Deployment(environment, listener, () -> ApplicationNetwork.of(bed.cluster(), run.settings().images(), run.console()::progress));
         this.topics = new ApplicationTopics(bed.brokers().clientProperties());
     }
 
@@ -154,7 +155,7 @@ final class RunningApplication implements AutoCloseable {
 
     /** Runs a readiness check, and returns why it fails. Throws the error for bad input if it cannot be run. */
     Optional<String> notReady(String subject, String check, Map<String, String> variables) throws InterruptedException {
-        if (command("ready", check, variables).run(List.of(), run.stop()::isRequested)
+        if (command("ready", check, deployment.data().forReading(variables)).run(List.of(), run.stop()::isRequested)
                 instanceof ShellCommand.Failed failed) {
             if (failed.isNotRunnable()) {
                 throw failure(failed.problem());

@@ -135,6 +135,15 @@ public final class DockerCluster extends BrokerCluster {
         return network.name();
     }
 
+    RunNetwork network() {
+        return network;
+    }
+
+    /** Returns an image that has Java and a shell. */
+    String javaImage() {
+        return Objects.requireNonNull(engines.get(Addresses.CLIENT)).container().image();
+    }
+
     /** Returns each engine's API address, keyed by the {@code from} of its links. */
     public Map<String, EngineAddress> engines() {
         return engines.entrySet().stream()

@@ -42,7 +42,7 @@ final class EngineContainer {
         container.start();
         EngineJars.copyTo(container.files());
         String token = EngineAddress.newToken();
-        List<String> command = new ArrayList<>(EngineJars.command());
+        List<String> command = new ArrayList<>(EngineJars.command(EngineMain.class));
         command.addAll(List.of("0.0.0.0", Integer.toString(API_PORT), Long.toString(seed), "anywhere"));
         this.api = new EngineAddress(container.hostAddress(API_PORT), token);
         this.process = ContainerProcess.start(

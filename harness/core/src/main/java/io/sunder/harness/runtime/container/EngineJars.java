@@ -1,7 +1,6 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.io.files.ModuleClassPath;
-import io.sunder.harness.proxy.EngineMain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +16,8 @@ final class EngineJars {
 
     private EngineJars() {}
 
-    /** Returns the command that starts the engine. The JVM is small, because several share the machine with the nodes. */
-    static List<String> command() {
+    /** Returns the command that runs a main class. The JVM is small, because several share the machine with the nodes. */
+    static List<String> command(Class<?> main) {
         return List.of(
                 "java",
                 "-Xmx128m",
@@ -27,7 +26,7 @@ final class EngineJars {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 DIRECTORY + "/classes:" + DIRECTORY + "/*",
-                EngineMain.class.getName());
+                main.getName());
     }
 
     static void copyTo(ContainerFiles container) {

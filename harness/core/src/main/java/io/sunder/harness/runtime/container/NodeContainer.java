@@ -33,7 +33,7 @@ final class NodeContainer extends ClusterNode {
     /** Prints the container's memory events, for both versions of cgroups. */
     private static final String MEMORY_EVENTS = "cd /sys/fs/cgroup && cat memory.events memory/memory.oom_control";
 
-    private static final String SOCKETS = "cat /proc/net/tcp /proc/net/tcp6";
+    static final String SOCKETS = "cat /proc/net/tcp /proc/net/tcp6";
 
     private final ContainerSetup setup;
     private final ShellContainer container;

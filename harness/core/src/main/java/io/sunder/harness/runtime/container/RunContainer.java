@@ -58,6 +58,10 @@ public class RunContainer extends GenericContainer<RunContainer> {
         return daemon;
     }
 
+    String image() {
+        return image;
+    }
+
     String name() {
         return name;
     }

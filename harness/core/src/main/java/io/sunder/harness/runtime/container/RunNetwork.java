@@ -96,14 +96,19 @@ final class RunNetwork implements AutoCloseable {
     }
 
     /** Gives a container that is not started yet an address in this network. */
-    synchronized <T extends RunContainer> T add(T container, InetAddress address) {
+    <T extends RunContainer> T add(T container, InetAddress address) {
+        own(container).withNetwork(network)
+                .withCreateContainerCmdModifier(command -> command.withIpv4Address(address.getHostAddress()));
+        return container;
+    }
+
+    /** Makes a container that is not started yet a part of the run, without an address. */
+    synchronized <T extends RunContainer> T own(T container) {
         if (closed) {
             throw new ClusterException("the network " + name + " has been removed");
         }
         containers.add(container);
-        container.withNetwork(network)
-                .withLabel(Leftovers.RUN, name)
-                .withCreateContainerCmdModifier(command -> command.withIpv4Address(address.getHostAddress()));
+        container.withLabel(Leftovers.RUN, name);
         return container;
     }
 
@@ -155,6 +160,11 @@ final class RunNetwork implements AutoCloseable {
                         + " daemon.json), or use fewer brokers");
             }
             return toAddress(first + index);
+        }
+
+        /** Returns a host address, counted from 0 at the last one. */
+        InetAddress addressFromEnd(int index) {
+            return address((1 << (32 - bits)) - 2 - index);
         }
 
         private static InetAddress toAddress(int number) {

@@ -1,33 +1,53 @@
-package io.sunder.harness.cluster;
+package io.sunder.harness.proxy;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import org.apache.commons.io.IOUtils;
 
 /** Forwards each connection to another address. If one side fails, both are reset. Thread-safe. */
 public final class TcpRelay implements AutoCloseable {
     private final ServerSocket listener;
-    private final Function<Socket, InetSocketAddress> upstream;
+    private final Upstream upstream;
     private final Layer layer;
-    private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
+
+    /** The destination of connections. */
+    public interface Upstream {
+        /** Opens the connection on which that of a client continues. */
+        Socket connect(Socket client) throws IOException;
+    }
 
     /** A protocol that the relay terminates, such as TLS. */
     public interface Layer {
         Socket over(Socket client) throws IOException;
     }
 
-    /** Starts accepting. {@code upstream} returns the destination of a client's connection. */
-    public TcpRelay(ServerSocket listener, Function<Socket, InetSocketAddress> upstream, Layer layer) {
+    /** Starts accepting, and forwards the bytes as they are. */
+    public TcpRelay(ServerSocket listener, Upstream upstream) {
+        this(listener, upstream, client -> client);
+    }
+
+    /** Starts accepting. */
+    public TcpRelay(ServerSocket listener, Upstream upstream, Layer layer) {
         this.listener = listener;
         this.upstream = upstream;
         this.layer = layer;
         start(this::accept);
+    }
+
+    /** Opens a connection to an address. */
+    public static Socket connect(InetSocketAddress address) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.connect(address);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
     }
 
     private void accept() {
@@ -42,8 +62,14 @@ public final class TcpRelay implements AutoCloseable {
     }
 
     private void serve(Socket client) {
-        Socket server = new Socket();
-        Closeable reset = () -> {
+        Socket server;
+        try {
+            server = upstream.connect(client);
+        } catch (IOException refused) {
+            reset(client);
+            return;
+        }
+        Runnable reset = () -> {
             reset(client);
             reset(server);
         };
@@ -53,13 +79,12 @@ public final class TcpRelay implements AutoCloseable {
             try {
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
-                server.connect(upstream.apply(client));
                 Socket outer = layer.over(client);
                 Thread requests = start(() -> forward(outer, server, reset));
                 forward(server, outer, reset);
                 requests.join();
             } catch (IOException | InterruptedException e) {
-                reset.close();
+                reset.run();
             }
         } catch (IOException closed) {
             // Both sockets are closed anyway.
@@ -68,12 +93,12 @@ public final class TcpRelay implements AutoCloseable {
         }
     }
 
-    private static void forward(Socket from, Socket to, Closeable reset) {
+    private static void forward(Socket from, Socket to, Runnable reset) {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException e) {
-            IOUtils.closeQuietly(reset);
+            reset.run();
         }
     }
 
@@ -94,7 +119,11 @@ public final class TcpRelay implements AutoCloseable {
 
     @Override
     public void close() {
-        IOUtils.closeQuietly(listener);
-        open.forEach(IOUtils::closeQuietly);
+        try {
+            listener.close();
+        } catch (IOException e) {
+            // It accepts no connection either way.
+        }
+        open.forEach(Runnable::run);
     }
 }
