@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.application.Application;
+import io.sunder.workloads.application.Input;
 import io.sunder.workloads.application.Output;
 import java.nio.file.Files;
 import java.util.List;
@@ -56,11 +57,22 @@ public final class ApplicationPart implements RunPart {
                     "a service of the application can only be the 'to' of a fault on the bytes of a link from instances,"
                             + " as in 'cut: {from: instance(1), to: service(db)}'; to kill it, make it one of the 'programs'");
         }
+        if (sendsToFixedPortOfImage(application)) {
+            return Optional.of("the URL of 'send' has a fixed port of this machine, but Sunder reaches a program in an image only at"
+                    + " ${SUNDER_PORT}; use that in the URL, and pass it to the program with 'env'");
+        }
         long records = RunningApplication.input(scenario, application).count();
         return records >= scenario.limits().minAcknowledged()
                 ? Optional.empty()
                 : Optional.of("the input has only " + records + " records, but a verdict needs "
                         + scenario.limits().minAcknowledged() + "; add records, or lower 'min-acknowledged'");
+    }
+
+    private static boolean sendsToFixedPortOfImage(Application application) {
+        return application.launches().stream().allMatch(launch -> launch.image().isPresent())
+                && application.services().stream().allMatch(service -> service.address().isEmpty())
+                && application.inputs().stream().anyMatch(input -> input.destination() instanceof Input.Request request
+                        && request.url().matches("https?://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/.*)?"));
     }
 
     private static boolean misusesService(Fault fault, Scenario scenario) {
