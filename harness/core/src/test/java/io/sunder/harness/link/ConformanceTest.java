@@ -37,7 +37,7 @@ class ConformanceTest {
 
     @Test
     void everyCallHasTheSameResponse() throws IOException {
-        String a = "{\"name\":\"a\",\"listen\":\"127.0.9.3:PORT\",\"upstream\":\"u:1\",\"enabled\":true,\"toxics\":[]}";
+        String a = "{\"name\":\"a\",\"listen\":\"127.0.0.1:PORT\",\"upstream\":\"u:1\",\"enabled\":true,\"toxics\":[]}";
         try (EngineUnderTest engine = new EngineUnderTest(kind)) {
             String version = engine.call("GET", "/version", "");
             // A Toxiproxy built without its release script reports the version "git".
@@ -46,7 +46,7 @@ class ConformanceTest {
                             + (kind == Kind.EMBEDDED ? "2\\.12\\.0\\+sunder" : "2\\.12\\.0|git") + ")\"}"),
                     version);
             assertEquals("200 {}", engine.call("GET", "/proxies", ""));
-            String create = "{\"name\":\"a\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"u:1\"}";
+            String create = "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\"}";
             assertEquals("201 " + a, EngineUnderTest.normalize(engine.call("POST", "/proxies", create)));
             assertEquals(error(409, "proxy already exists"), engine.call("POST", "/proxies", create));
             assertEquals("200 " + a, EngineUnderTest.normalize(engine.call("GET", "/proxies/a", "")));
@@ -71,7 +71,7 @@ class ConformanceTest {
             String populated = EngineUnderTest.normalize(engine.call(
                     "POST",
                     "/populate",
-                    "[" + create + ",{\"name\":\"b\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"u:2\"}]"));
+                    "[" + create + ",{\"name\":\"b\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:2\"}]"));
             assertTrue(populated.startsWith("201 ") && populated.contains("\"name\":\"b\""), populated);
         }
     }

@@ -154,14 +154,14 @@ class ConformingTrafficTest {
     void populatingKeepsAProxyThatIsTheSameAndReplacesOneThatIsNot() throws IOException {
         try (EngineUnderTest engine = new EngineUnderTest(kind)) {
             InetSocketAddress proxy = engine.proxy("a");
-            String same = "[{\"name\":\"a\",\"listen\":\"127.0.9.3:" + proxy.getPort() + "\",\"upstream\":\""
+            String same = "[{\"name\":\"a\",\"listen\":\"127.0.0.1:" + proxy.getPort() + "\",\"upstream\":\""
                     + engine.upstreamAddress() + "\"}]";
             try (Socket client = EngineUnderTest.connect(proxy);
                     Socket server = engine.accept()) {
                 assertTrue(engine.call("POST", "/populate", same).startsWith("201"));
                 client.getOutputStream().write(7);
                 assertEquals(7, server.getInputStream().read());
-                String other = same.replace(engine.upstreamAddress(), "127.0.8.3:1");
+                String other = same.replace(engine.upstreamAddress(), "127.0.0.1:1");
                 assertTrue(engine.call("POST", "/populate", other).startsWith("201"));
                 assertEnds(client);
                 assertEnds(server);
@@ -182,7 +182,7 @@ class ConformingTrafficTest {
             String again = engine.call(
                     "POST",
                     "/proxies",
-                    "{\"name\":\"b\",\"listen\":\"127.0.9.3:" + proxy.getPort() + "\",\"upstream\":\""
+                    "{\"name\":\"b\",\"listen\":\"127.0.0.1:" + proxy.getPort() + "\",\"upstream\":\""
                             + engine.upstreamAddress() + "\"}");
             assertTrue(again.startsWith("201"), again);
         }

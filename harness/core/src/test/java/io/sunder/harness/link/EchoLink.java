@@ -34,7 +34,7 @@ final class EchoLink implements AutoCloseable {
 
     EchoLink(LinkMesh mesh) {
         this.mesh = mesh;
-        mesh.add(List.of(new LinkEndpoint(ID, new InetSocketAddress("127.0.9.1", 0), server.address())));
+        mesh.add(List.of(new LinkEndpoint(ID, new InetSocketAddress("127.0.0.1", 0), server.address())));
     }
 
     /** Returns a mesh with the real Toxiproxy. Skips the test if the environment names none. */

@@ -21,7 +21,7 @@ final class EchoServer implements AutoCloseable {
 
     EchoServer() {
         try {
-            listener = new ServerSocket(0, 1024, InetAddress.getByName("127.0.8.1"));
+            listener = new ServerSocket(0, 1024, InetAddress.getByName("127.0.0.1"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -26,7 +26,7 @@ final class EngineUnderTest implements AutoCloseable {
         TOXIPROXY
     }
 
-    final ServerSocket upstream = new ServerSocket(0, 1024, InetAddress.getByName("127.0.8.3"));
+    final ServerSocket upstream = new ServerSocket(0, 1024, InetAddress.getByName("127.0.0.1"));
     private final HttpClient http = HttpClient.newHttpClient();
     private final EngineAddress api;
     private final AutoCloseable server;
@@ -54,7 +54,7 @@ final class EngineUnderTest implements AutoCloseable {
     }
 
     String upstreamAddress() {
-        return "127.0.8.3:" + upstream.getLocalPort();
+        return "127.0.0.1:" + upstream.getLocalPort();
     }
 
     /** Sends a request and returns the status and body. */
@@ -73,7 +73,7 @@ final class EngineUnderTest implements AutoCloseable {
 
     /** Masks ephemeral ports in a response, and removes the field that only the real Toxiproxy returns. */
     static String normalize(String call) {
-        return call.replaceAll("(127\\.0\\.9\\.[34]):[1-9]\\d*", "$1:PORT")
+        return call.replaceAll("(127\\.0\\.0\\.1):[1-9]\\d*", "$1:PORT")
                 .replaceAll(",\"Logger\":\\{[^}]*\\}", "")
                 .strip();
     }
@@ -83,9 +83,9 @@ final class EngineUnderTest implements AutoCloseable {
         String shown = call(
                 "POST",
                 "/proxies",
-                "{\"name\":\"" + name + "\",\"listen\":\"127.0.9.3:0\",\"upstream\":\"" + upstreamAddress() + "\"}");
-        int at = shown.indexOf("127.0.9.3:") + "127.0.9.3:".length();
-        return new InetSocketAddress("127.0.9.3", Integer.parseInt(shown.substring(at, shown.indexOf('"', at))));
+                "{\"name\":\"" + name + "\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"" + upstreamAddress() + "\"}");
+        int at = shown.indexOf("127.0.0.1:") + "127.0.0.1:".length();
+        return new InetSocketAddress("127.0.0.1", Integer.parseInt(shown.substring(at, shown.indexOf('"', at))));
     }
 
     static Socket connect(InetSocketAddress address) throws IOException {

@@ -194,7 +194,7 @@ class LinkMeshTest {
     void addingALinkThatCannotListenAddsNone() {
         InetSocketAddress taken = link.mesh.endpoint(EchoLink.ID).listen();
         LinkEndpoint free =
-                new LinkEndpoint(LinkId.parse("3>1"), new InetSocketAddress("127.0.9.3", 0), link.server.address());
+                new LinkEndpoint(LinkId.parse("3>1"), new InetSocketAddress("127.0.0.1", 0), link.server.address());
         LinkEndpoint clash = new LinkEndpoint(LinkId.parse("3>2"), taken, link.server.address());
         LinkException error = assertThrows(LinkException.class, () -> link.mesh.add(List.of(free, clash)));
         assertTrue(error.getMessage().contains("cannot create link 3>2"), error.getMessage());
@@ -210,7 +210,7 @@ class LinkMeshTest {
                 EchoServer echo = new EchoServer();
                 LinkMesh mesh = LinkMesh.connect(server.address())) {
             LinkEndpoint endpoint =
-                    new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.9.2", 0), echo.address());
+                    new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.0.1", 0), echo.address());
             mesh.add(List.of(endpoint));
             // The response toxic's name is already in use, so the second half of the effect is rejected.
             var api = server.address().client();
@@ -237,7 +237,7 @@ class LinkMeshTest {
             ToxiproxyServer server =
                     ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
             LinkMesh mesh = LinkMesh.connect(server.address());
-            mesh.add(List.of(new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.9.2", 0), echo.address())));
+            mesh.add(List.of(new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.0.1", 0), echo.address())));
             AppliedEffect stall = mesh.apply(EchoLink.ID, new Stall(), Direction.BOTH);
             server.close();
             LinkException error = assertThrows(LinkException.class, stall::heal);

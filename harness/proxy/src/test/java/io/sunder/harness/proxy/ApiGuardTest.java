@@ -27,7 +27,7 @@ class ApiGuardTest {
     @BeforeEach
     void start() throws IOException {
         fixture = new ServerFixture();
-        fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
+        fixture.client.createProxy("p", "127.0.0.1:0", fixture.upstreamAddress());
     }
 
     @AfterEach

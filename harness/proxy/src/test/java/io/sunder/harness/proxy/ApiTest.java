@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the status codes and bodies of the raw HTTP API against those of Toxiproxy 2.12. */
 class ApiTest {
-    private static final String A = "{\"name\":\"a\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"127.0.0.1:1\"}";
+    private static final String A = "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"127.0.0.1:1\"}";
 
     private ServerFixture fixture;
 
@@ -37,7 +37,7 @@ class ApiTest {
     }
 
     private static String shown(String name, String upstream, boolean enabled, String toxics) {
-        return "{\"name\":\"" + name + "\",\"listen\":\"127.0.9.1:PORT\",\"upstream\":\"" + upstream + "\",\"enabled\":"
+        return "{\"name\":\"" + name + "\",\"listen\":\"127.0.0.1:PORT\",\"upstream\":\"" + upstream + "\",\"enabled\":"
                 + enabled + ",\"toxics\":[" + toxics + "]}";
     }
 
@@ -71,10 +71,10 @@ class ApiTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    {"name":"a","listen":"127.0.9.1:0","upstream":"u:1"} | 409 | proxy already exists
-                    {"listen":"127.0.9.1:0","upstream":"u:1"}            | 400 | missing required field: name
-                    {"name":"b","listen":"127.0.9.1:0"}                  | 400 | missing required field: upstream
-                    {"name":"b","listen":"127.0.9.1","upstream":"u:1"}   | 500 | listen tcp: address 127.0.9.1: missing port in address
+                    {"name":"a","listen":"127.0.0.1:0","upstream":"u:1"} | 409 | proxy already exists
+                    {"listen":"127.0.0.1:0","upstream":"u:1"}            | 400 | missing required field: name
+                    {"name":"b","listen":"127.0.0.1:0"}                  | 400 | missing required field: upstream
+                    {"name":"b","listen":"127.0.0.1","upstream":"u:1"}   | 500 | listen tcp: address 127.0.0.1: missing port in address
                     {"name":"b","listen":"0.0.0.0:0","upstream":"u:1"}   | 400 | listen address 0.0.0.0:0 is not on loopback: this engine listens on 127.0.0.0/8 and ::1 only
                     {"name":"b","listen":":0","upstream":"u:1"}          | 400 | listen address :0 is not on loopback: this engine listens on 127.0.0.0/8 and ::1 only
                     {"name":"b","upstream":"u:1"}                        | 500 | listen tcp: address : missing port in address
@@ -115,7 +115,7 @@ class ApiTest {
 
     @Test
     void fieldCaseAndTrailingContentAreIgnored() throws IOException {
-        String body = "{\"NAME\":\"a&b\",\"Listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"more\":[1]} trailing";
+        String body = "{\"NAME\":\"a&b\",\"Listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\",\"more\":[1]} trailing";
         assertResponse("POST", "/proxies", body, "201 " + shown("a\\u0026b", "u:1", true, ""));
         assertResponse("GET", "/proxies/a%26b", "", "200 " + shown("a\\u0026b", "u:1", true, ""));
     }
@@ -125,8 +125,8 @@ class ApiTest {
         assertResponse(
                 "POST",
                 "/proxies",
-                "{\"name\":\"off\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false}",
-                "201 {\"name\":\"off\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false,\"toxics\":[]}");
+                "{\"name\":\"off\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\",\"enabled\":false}",
+                "201 {\"name\":\"off\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\",\"enabled\":false,\"toxics\":[]}");
     }
 
     @ParameterizedTest
@@ -235,10 +235,10 @@ class ApiTest {
 
     @Test
     void populateCreatesLeavesAndReplaces() throws IOException {
-        String p1 = "{\"name\":\"p1\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\"}";
-        String p2 = "{\"name\":\"p2\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false}";
+        String p1 = "{\"name\":\"p1\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\"}";
+        String p2 = "{\"name\":\"p2\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\",\"enabled\":false}";
         String off =
-                "{\"name\":\"p2\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\",\"enabled\":false,\"toxics\":[]}";
+                "{\"name\":\"p2\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\",\"enabled\":false,\"toxics\":[]}";
         assertResponse(
                 "POST",
                 "/populate",
@@ -255,11 +255,11 @@ class ApiTest {
 
     @Test
     void populateValidatesFirstAndReportsPartialSuccess() throws IOException {
-        String good = "{\"name\":\"g\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"u:1\"}";
+        String good = "{\"name\":\"g\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"u:1\"}";
         assertResponse(
                 "POST",
                 "/populate",
-                "[" + good + ",{\"listen\":\"127.0.9.1:0\"}]",
+                "[" + good + ",{\"listen\":\"127.0.0.1:0\"}]",
                 "400 {\"error\":\"missing required field: name at proxy 2\",\"status\":400,\"proxies\":null}");
         assertResponse("GET", "/proxies", "", "200 {}");
         String taken = fixture.upstreamAddress();

@@ -22,7 +22,7 @@ class JavaClientTest {
     @BeforeEach
     void start() throws IOException {
         fixture = new ServerFixture();
-        proxy = fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
+        proxy = fixture.client.createProxy("p", "127.0.0.1:0", fixture.upstreamAddress());
     }
 
     @AfterEach

@@ -19,7 +19,7 @@ class ManyConnectionsTest {
         List<Socket> clients = new ArrayList<>();
         List<Socket> servers = new ArrayList<>();
         try (ServerFixture fixture = new ServerFixture()) {
-            Proxy proxy = fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
+            Proxy proxy = fixture.client.createProxy("p", "127.0.0.1:0", fixture.upstreamAddress());
             for (int i = 0; i < CONNECTIONS; i++) {
                 clients.add(fixture.connect(proxy.getListen()));
                 servers.add(fixture.accept());

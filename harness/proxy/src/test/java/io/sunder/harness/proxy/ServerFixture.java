@@ -24,7 +24,7 @@ public final class ServerFixture implements AutoCloseable {
     };
 
     private static final int DEADLINE_MS = 20_000;
-    private static final Pattern PORT = Pattern.compile("\"listen\":\"(127\\.0\\.9\\.\\d+):[1-9]\\d*\"");
+    private static final Pattern PORT = Pattern.compile("\"listen\":\"(127\\.0\\.0\\.1):[1-9]\\d*\"");
 
     public final ToxiproxyServer server;
     public final ToxiproxyClient client;
@@ -38,7 +38,7 @@ public final class ServerFixture implements AutoCloseable {
     ServerFixture(long seed) {
         try {
             server = ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), seed);
-            upstream = new ServerSocket(0, 1024, InetAddress.getByName("127.0.8.2"));
+            upstream = new ServerSocket(0, 1024, InetAddress.getByName("127.0.0.1"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -46,7 +46,7 @@ public final class ServerFixture implements AutoCloseable {
     }
 
     public String upstreamAddress() {
-        return "127.0.8.2:" + upstream.getLocalPort();
+        return "127.0.0.1:" + upstream.getLocalPort();
     }
 
     public HttpResponse<String> call(String method, String path, String body) throws IOException {

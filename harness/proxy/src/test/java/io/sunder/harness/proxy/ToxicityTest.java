@@ -18,7 +18,7 @@ class ToxicityTest {
     private static String affected(long seed, float toxicity) throws IOException {
         StringBuilder pattern = new StringBuilder();
         try (ServerFixture fixture = new ServerFixture(seed)) {
-            Proxy proxy = fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
+            Proxy proxy = fixture.client.createProxy("p", "127.0.0.1:0", fixture.upstreamAddress());
             proxy.toxics().limitData("l", ToxicDirection.UPSTREAM, 0).setToxicity(toxicity);
             for (int i = 0; i < CONNECTIONS; i++) {
                 try (Socket client = fixture.connect(proxy.getListen());

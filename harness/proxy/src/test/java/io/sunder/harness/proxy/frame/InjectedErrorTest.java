@@ -62,7 +62,7 @@ class InjectedErrorTest {
     void start() throws IOException {
         fixture = new ServerFixture();
         proxy = fixture.client
-                .createProxy("a", "127.0.9.1:0", fixture.upstreamAddress())
+                .createProxy("a", "127.0.0.1:0", fixture.upstreamAddress())
                 .getListen();
         ServerFixture.BACKGROUND.execute(() -> {
             while (true) {

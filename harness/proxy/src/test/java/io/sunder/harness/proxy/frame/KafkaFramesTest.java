@@ -57,7 +57,7 @@ class KafkaFramesTest {
     @BeforeEach
     void connect() throws IOException {
         fixture = new ServerFixture();
-        String body = "{\"name\":\"a\",\"listen\":\"127.0.9.1:0\",\"upstream\":\"" + fixture.upstreamAddress() + "\"}";
+        String body = "{\"name\":\"a\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"" + fixture.upstreamAddress() + "\"}";
         fixture.call("POST", "/proxies", body);
         open();
     }

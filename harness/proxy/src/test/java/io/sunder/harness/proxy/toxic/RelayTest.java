@@ -35,7 +35,7 @@ class RelayTest {
     @BeforeEach
     void connect() throws IOException {
         fixture = new ServerFixture();
-        proxy = fixture.client.createProxy("p", "127.0.9.1:0", fixture.upstreamAddress());
+        proxy = fixture.client.createProxy("p", "127.0.0.1:0", fixture.upstreamAddress());
         client = fixture.connect(proxy.getListen());
         server = fixture.accept();
     }
@@ -129,7 +129,7 @@ class RelayTest {
 
     @Test
     void anUnreachableUpstreamClosesTheClientAndIsCounted() throws IOException {
-        Proxy nowhere = fixture.client.createProxy("nowhere", "127.0.9.1:0", "127.0.0.1:1");
+        Proxy nowhere = fixture.client.createProxy("nowhere", "127.0.0.1:0", "127.0.0.1:1");
         try (Socket socket = fixture.connect(nowhere.getListen())) {
             assertEquals(-1, socket.getInputStream().read());
         }
