@@ -200,7 +200,7 @@ class LogDirectoryTest {
     @Test
     void aFullDiskFailsTheDirectory() throws Exception {
         Path full = Path.of("/dev/full");
-        Assumptions.assumeTrue(Files.isWritable(full));
+        Assumptions.assumeTrue(Files.isWritable(full), "requires Linux: it writes to " + full);
         try (Broker broker = new Broker(path, Map.of("segment.bytes", "150"))) {
             PartitionLog other =
                     broker.directory.getOrCreate(new TopicPartition("other", 0), Uuid.ONE_UUID, broker.config);

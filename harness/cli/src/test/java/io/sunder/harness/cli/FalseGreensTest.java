@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.Results;
+import io.sunder.histories.RequiresLinux;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +16,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,7 +158,7 @@ class FalseGreensTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("the script uses setsid")
     void aDaemonThatAClientProgramStartsEndsWithTheRun() throws IOException {
         write("daemon.sh", """
                 (setsid sh -c 'echo $$ >"$0.pid"; exec sleep 200' "$0" </dev/null >/dev/null 2>&1 &)

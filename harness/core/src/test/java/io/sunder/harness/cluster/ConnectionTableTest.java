@@ -13,13 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 class ConnectionTableTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
-    void theKernelsTableShowsBothEndsOfAConnectionOfThisProcess() throws Exception {
+    void showsBothEndsOfAConnectionOfThisProcess() throws Exception {
         long pid = ProcessHandle.current().pid();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort());

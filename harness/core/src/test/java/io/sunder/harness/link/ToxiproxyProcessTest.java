@@ -1,7 +1,7 @@
 package io.sunder.harness.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,10 +77,10 @@ class ToxiproxyProcessTest {
     }
 
     @Test
-    void aMissingProgramExitsWithCode127() throws Exception {
+    void aMissingProgramExitsWithTheCodeOfTheShell() throws Exception {
         process = ToxiproxyProcess.startGuarded(Path.of("/nowhere/toxiproxy-server"), List.of());
         assertTrue(process.waitFor(SOON.toSeconds(), TimeUnit.SECONDS));
-        assertEquals(127, process.exitValue());
+        assertThat(process.exitValue()).isIn(126, 127); // 126 in bash 3.2, the /bin/sh of macOS
     }
 
     private String command() {

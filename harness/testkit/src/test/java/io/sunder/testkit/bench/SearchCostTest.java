@@ -3,14 +3,13 @@ package io.sunder.testkit.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sunder.histories.RequiresLinux;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
-@EnabledOnOs(OS.LINUX)
+@RequiresLinux("the CPU time of exited processes comes from /proc")
 class SearchCostTest {
     @Test
     void aNodeCountsWhileItRunsAndAfterItWasKilled() throws IOException, InterruptedException {

@@ -30,6 +30,7 @@ class CacheDirectoryTest {
 
     @BeforeEach
     void makeFolders() throws IOException {
+        directory = directory.toRealPath();
         home = Files.createDirectory(directory.resolve("home"));
         temporary = Files.createDirectory(directory.resolve("tmp"));
     }

@@ -2,15 +2,14 @@ package io.sunder.harness.run.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.histories.RequiresLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledOnOs(OS.LINUX)
+@RequiresLinux("directories in /dev/shm are named after the pid namespace")
 class NodesInMemoryTest {
     /** Linux gives no process an id above 2^22. */
     private static final long EXITED_PID = 5_000_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.util.ZstdVersion;
+import io.sunder.histories.RequiresLinux;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class JavaRuntimeTest {
@@ -31,11 +30,11 @@ class JavaRuntimeTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+    @RequiresLinux("the image is built from the host's own libraries")
     void hasTheLibrariesThatZstdNeeds(@TempDir Path directory) throws IOException {
         Path zstd = directory.resolve("libzstd-jni.so");
-        try (InputStream in =
-                Zstd.class.getResourceAsStream("/linux/amd64/libzstd-jni-" + ZstdVersion.VERSION + ".so")) {
+        String resource = "/linux/" + System.getProperty("os.arch") + "/libzstd-jni-" + ZstdVersion.VERSION + ".so";
+        try (InputStream in = Zstd.class.getResourceAsStream(resource)) {
             Files.copy(in, zstd);
         }
         Set<Path> inImage = JavaRuntime.librariesOf(List.of(Path.of("/bin/sh")));

@@ -10,6 +10,7 @@ import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.histories.RequiresLinux;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@RequiresLinux("a cluster of processes binds addresses throughout 127.0.0.0/8")
 class AddressClaimTest {
     private static final List<Node> NODES = List.of(Node.broker(1), Node.controller(101));
 

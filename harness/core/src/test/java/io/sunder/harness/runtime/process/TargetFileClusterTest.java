@@ -15,6 +15,7 @@ import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.histories.RequiresLinux;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -23,8 +24,6 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,7 +118,7 @@ class TargetFileClusterTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void aProgramThatExitsImmediatelyIsReportedWithItsOutput() {
         assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [sh, -c, 'echo no licence; exit 3']")
                         .withReadyTimeout(Duration.ofMinutes(1))))
@@ -127,7 +126,7 @@ class TargetFileClusterTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void aProgramThatNeverBecomesReadyIsKilledWithItsDescendants() throws IOException {
         assertThatThrownBy(() -> start(
                         spec("ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '(setsid sleep 99 & echo $! >orphan); echo thinking; sleep 99']")
@@ -140,7 +139,7 @@ class TargetFileClusterTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void aStartIsAwaitedWhileItAdvancesButNotForever() {
         assertThat(timeUntilNeverReady("for i in $(seq 200); do s=x$s; echo step $s; sleep 0.1; done; echo ended"))
                 .isGreaterThanOrEqualTo(Duration.ofSeconds(5));
@@ -148,14 +147,14 @@ class TargetFileClusterTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void retriesDoNotExtendAStart() {
         assertThat(timeUntilNeverReady("for i in $(seq 200); do echo attempt $i; sleep 0.1; done"))
                 .isLessThan(Duration.ofSeconds(5));
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void aNodeThatExitsAfterTheTimeoutWasNeverReady() {
         assertThat(timeUntilNeverReady("for i in $(seq 25); do s=x$s; echo step $s; sleep 0.1; done; exit 1"))
                 .isGreaterThan(Duration.ofSeconds(1));
@@ -168,7 +167,7 @@ class TargetFileClusterTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @RequiresLinux("it starts a cluster of processes")
     void aFixedPortThatIsInUseIsNamed() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> start(spec("ports: {k: client}\ncommand: [x]\nservices: {s3: {command: [y], port: "
