@@ -193,10 +193,8 @@ public final class ProxiedConnection {
     static void setLinger(Channel channel, int seconds) {
         try {
             channel.config().setOption(ChannelOption.SO_LINGER, seconds);
-        } catch (ChannelException closedMeanwhile) {
-            if (channel.isOpen()) {
-                throw closedMeanwhile;
-            }
+        } catch (ChannelException disconnected) {
+            // The socket is closed, or its peer has reset it, after which macOS rejects all options.
         }
     }
 
