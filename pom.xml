@@ -580,6 +580,7 @@
             </systemPropertyVariables>
             <environmentVariables>
               <SUNDER_WORKER_OPTIONS>-XX:+BytecodeVerificationRemote</SUNDER_WORKER_OPTIONS>
+              <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             </environmentVariables>
           </configuration>
         </plugin>

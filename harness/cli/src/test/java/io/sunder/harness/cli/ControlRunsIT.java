@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs one scenario for each verdict on real processes, through the command line. */
+/** Runs one scenario for each verdict on real nodes in the default runtime, through the command line. */
 @Execution(ExecutionMode.CONCURRENT)
 class ControlRunsIT {
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -27,6 +28,11 @@ class ControlRunsIT {
 
     @TempDir
     private Path folder;
+
+    @BeforeEach
+    void requireProcessesOrContainers() {
+        RealNodes.assumeAvailable();
+    }
 
     private static void assertFound(JsonNode verdict, String anomaly, String anomalyClass) {
         JsonNode found = verdict.path("anomalies").path(anomaly);

@@ -85,6 +85,7 @@ class ForeignRunTest {
 
     @Test
     void theFlagRunsThePrograms() {
+        RealNodes.assumeAvailable();
         sunder("replay ~run --trust --store ~store");
         assertThat(output).contains("trusting", "command  client: touch");
         assertThat(folder.resolve("ran")).exists();
@@ -92,6 +93,7 @@ class ForeignRunTest {
 
     @Test
     void aRunMadeHereNeedsNoFlagUntilItIsEdited() throws IOException {
+        RealNodes.assumeAvailable();
         Seal.ofThisUser().write(run.resolve("schedule.yaml"), schedule);
         sunder("replay ~run --store ~store");
         assertThat(folder.resolve("ran")).exists();
