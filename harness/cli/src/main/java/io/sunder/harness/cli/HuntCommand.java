@@ -165,7 +165,9 @@ final class HuntCommand implements Callable<Integer> {
                     .runtime()
                     .map(chosen -> settings(chosen, base))
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
-            settings.runtime().prepare(console);
+            if (!budget.isZero()) {
+                settings.runtime().prepare(console);
+            }
             if (budget.compareTo(LONG_BUDGET) < 0) {
                 SimulatedRun.expectFew();
             }

@@ -92,7 +92,9 @@ final class ShrinkCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             console.print("shrink    " + task.run().directory());
             console.print("          minimizing for " + task.anomaly().json());
-            options.prepare(task.run(), console);
+            if (!budget.isZero()) {
+                options.prepare(task.run(), console);
+            }
             TrialRunner runner = new TrialRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
             Optional<ShrinkTask> simulated = !task.run().runtime().replaysExactly()

@@ -120,7 +120,7 @@ class ForeignRunTest {
         Path link = run.resolve("shrink-durability" + name);
         Files.createDirectories(link.getParent());
         Files.createSymbolicLink(link, name.contains(".") ? victim.resolve("profile") : victim);
-        assertEquals(ExitCode.USAGE, sunder("shrink ~run --budget 0s"), output);
+        assertEquals(ExitCode.USAGE, sunder("shrink ~run --runtime process --budget 0s"), output);
         assertThat(output).contains("link");
         assertThat(victim).isEmptyDirectory();
     }

@@ -114,7 +114,7 @@ class MergeCommandTest {
     @Test
     void aHuntIsCompleteOnlyIfAllItsShardsHaveEnded() throws IOException {
         for (int number = 1; number <= 2; number++) {
-            sunder("hunt --budget 0s --folder ~" + number + " --shard " + number + "/2");
+            sunder("hunt --runtime process --budget 0s --folder ~" + number + " --shard " + number + "/2");
             addResult(Integer.toString(number), "hunt", number, Status.VALID);
         }
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));

@@ -171,7 +171,9 @@ public final class Campaign {
             throw new UsageException("shard " + shard + " has no case to run; use fewer shards or more seeds");
         }
         Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
-        scenarios.runtimes().forEach(preparation);
+        if (!budget.isZero()) {
+            scenarios.runtimes().forEach(preparation);
+        }
         try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
             ResultFile results = directory.results();
             Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
