@@ -66,15 +66,15 @@ class DefaultRuntimeTest {
 
     @Test
     void withoutItsJdkTheUserLearnsWhatIsMissing() {
-        assertThat(choose(false)).isEqualTo(Runtimes.named("process"));
-        assertThat(printed()).contains("hunting on processes", "JDK 25");
+        assertThat(choose(false)).isEqualTo(Runtimes.byDefault());
+        assertThat(printed()).contains("hunting on " + Runtimes.byDefault().nodes(), "JDK 25");
     }
 
     @Test
-    void aShellCommandNeedsProcesses() {
+    void aShellCommandNeedsRealNodes() {
         faults = List.of("run: {command: ./cut, heal: ./join, witness: ./is-cut}");
 
-        assertThat(choose(true)).isEqualTo(Runtimes.named("process"));
+        assertThat(choose(true)).isEqualTo(Runtimes.byDefault());
         assertThat(printed()).contains("cannot be simulated");
     }
 
@@ -87,9 +87,9 @@ class DefaultRuntimeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"process", "simulation"})
-    void aResumedHuntKeepsItsRuntime(String runtimeName) throws IOException {
-        ClusterRuntime runtime = Runtimes.named(runtimeName);
+    @ValueSource(booleans = {false, true})
+    void aResumedHuntKeepsItsRuntime(boolean simulated) throws IOException {
+        ClusterRuntime runtime = simulated ? Runtimes.forExactReplay() : Runtimes.byDefault();
         Hunt.open(settings(runtime), new OngoingRuns(), console).close();
 
         assertThat(choose(true)).isEqualTo(runtime);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.trial.Results;
@@ -106,9 +107,13 @@ class ShrinkDirectoryTest {
         assertEquals(
                 "sunder run s.yaml",
                 ShrinkReport.command(
-                        Path.of("s.yaml"), Map.of("runtime", "process", "toxiproxy", "auto", "ready-timeout", "60s")));
+                        Path.of("s.yaml"), Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
         assertEquals(
-                "sunder run s.yaml --runtime docker --toxiproxy container --image kafka=my/kafka:7",
+                "sunder run s.yaml --runtime simulation",
+                ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation")));
+        String runtime = Runtimes.isDefault(Runtimes.named("docker")) ? "" : " --runtime docker";
+        assertEquals(
+                "sunder run s.yaml" + runtime + " --toxiproxy container --image kafka=my/kafka:7",
                 ShrinkReport.command(
                         Path.of("s.yaml"),
                         Map.of("runtime", "docker", "toxiproxy", "container", "kafka", "my/kafka:7")));

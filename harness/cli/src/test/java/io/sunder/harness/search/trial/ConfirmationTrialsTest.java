@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.search.trial.TrialResult.Status;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConfirmationTrialsTest {
+    private static final String NODES = Runtimes.byDefault().nodes();
     private static final Symptom LOSS = Symptom.of(AnomalyKind.LOST_WRITE);
     private static final TrialResult HIT = Results.invalid("hunt", 1).withRunPath("");
     private static final TrialResult MISS = Results.valid("hunt", 1);
@@ -49,14 +51,14 @@ class ConfirmationTrialsTest {
 
     @Test
     void theRateCountsOnlyReplaysWithAVerdict() throws InterruptedException {
-        assertThat(remark(List.of(), MISS, HIT, ERROR, HIT, HIT)).isEqualTo("confirmed on processes in 2 of 3");
-        assertThat(remark(List.of(), ERROR)).contains("no replay on processes reached a verdict", "no port free");
+        assertThat(remark(List.of(), MISS, HIT, ERROR, HIT, HIT)).isEqualTo("confirmed on " + NODES + " in 2 of 3");
+        assertThat(remark(List.of(), ERROR)).contains("no replay on " + NODES + " reached a verdict", "no port free");
     }
 
     @Test
-    void aMissNamesTheFaultsThatProcessesLack() throws InterruptedException {
+    void aMissNamesTheFaultsThatRealNodesLack() throws InterruptedException {
         assertThat(remark(List.of("f2"), MISS, MISS))
-                .isEqualTo("not confirmed on processes: shown in 0 of 2, without the simulation-only faults f2");
+                .isEqualTo("not confirmed on " + NODES + ": shown in 0 of 2, without the simulation-only faults f2");
     }
 
     @Test
@@ -71,6 +73,6 @@ class ConfirmationTrialsTest {
 
     @Test
     void noTimeMeansNoClaim() throws InterruptedException {
-        assertThat(remark(List.of())).startsWith("not tried on processes");
+        assertThat(remark(List.of())).startsWith("not tried on " + NODES);
     }
 }

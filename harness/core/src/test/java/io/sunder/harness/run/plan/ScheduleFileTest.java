@@ -126,7 +126,7 @@ class ScheduleFileTest {
         RunSettings again = ScheduleFile.replaySettings(schedule.run(), schedule.concrete(), "text", Path.of("store"));
         assertEquals(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")), again.engine());
         assertEquals(Duration.ofSeconds(33), again.readyTimeout());
-        assertEquals(Runtimes.named("process"), again.runtime());
+        assertEquals(Runtimes.byDefault(), again.runtime());
     }
 
     /** Covers secrets in the scenario and in faults, both as planned and as injected. */
