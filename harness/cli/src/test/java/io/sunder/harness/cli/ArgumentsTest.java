@@ -79,7 +79,7 @@ class ArgumentsTest {
             run --property foo                    | is not of the form NAME=VALUE
             run /                                 | /: is a directory; a scenario file was expected
             run --toxiproxy abc                   | is not an executable toxiproxy-server
-            run --toxiproxy container             | --toxiproxy container: requires nodes in containers
+            run --runtime process --toxiproxy container | --toxiproxy container: requires nodes in containers
             run --runtime docker --toxiproxy 127.0.0.1:8474 | which containers cannot reach
             run --runtime podman                  | Invalid value for option '--runtime'
             run --runtime docker --image zoo=x    | unknown image key 'zoo'; kafka=IMAGE, target-broker=IMAGE or toxiproxy=IMAGE was expected
