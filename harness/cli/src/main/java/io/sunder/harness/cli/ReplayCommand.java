@@ -292,7 +292,8 @@ final class ReplayCommand implements Callable<Integer> {
                     SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
             RuntimeChoice choice = runtime.choice();
             return saved.with(choice.on(choice.runtime()
-                    .orElseGet(() -> Runtimes.forRepeating(saved.runtime(), saved.schedule().concrete()))));
+                    .orElseGet(() -> Runtimes.forRepeating(
+                            saved.runtime(), saved.schedule().concrete()))));
         }
 
         /** Prepares the runtime, and says how the trials will differ from the run. */

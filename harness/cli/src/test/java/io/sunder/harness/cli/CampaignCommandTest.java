@@ -51,7 +51,8 @@ class CampaignCommandTest {
     @Test
     void twoCampaignsDoNotWorkInOneDirectory() {
         DirectoryLock lock = DirectoryLock.acquire(folder);
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--budget=0s", "--folder", folder.toString()));
+        assertEquals(
+                ExitCode.USAGE, Main.execute("campaign", "quickstart", "--budget=0s", "--folder", folder.toString()));
         assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder));
         lock.close();
         DirectoryLock.acquire(folder).close();

@@ -50,7 +50,8 @@ class ContainerWorkerIT {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
         image = System.getProperty("sunder.jdk.image");
         if (image == null) {
-            image = CommandOutput.withoutErrors(List.of("../../.ci/base-image", "--jdk")).text();
+            image = CommandOutput.withoutErrors(List.of("../../.ci/base-image", "--jdk"))
+                    .text();
         }
         assertThat(image).as("the image that .ci/base-image builds").isNotBlank();
     }
@@ -107,7 +108,8 @@ class ContainerWorkerIT {
         RunDirectory original = latest();
         assertThat(Files.getPosixFilePermissions(original.nodes().resolve("broker-1/server.properties")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(Seal.ofThisUser().isOwn(original.schedule(), Files.readString(original.schedule()))).isTrue();
+        assertThat(Seal.ofThisUser().isOwn(original.schedule(), Files.readString(original.schedule())))
+                .isTrue();
 
         Ended replay = SunderProcess.run(folder, LIMIT, "replay", "latest");
 
@@ -116,8 +118,11 @@ class ContainerWorkerIT {
     }
 
     private SunderProcess startLongRun() throws IOException {
-        SunderProcess sunder = start("run", "small.yaml", "--runtime=simulation", "--target=target-broker", "--time-limit=60m");
-        await().atMost(LIMIT).until(() -> sunder.output().contains("witness") || !sunder.handle().isAlive());
+        SunderProcess sunder =
+                start("run", "small.yaml", "--runtime=simulation", "--target=target-broker", "--time-limit=60m");
+        await().atMost(LIMIT)
+                .until(() ->
+                        sunder.output().contains("witness") || !sunder.handle().isAlive());
         assertThat(containersOf(sunder)).as(sunder.output()).hasSize(1);
         return sunder;
     }
@@ -131,7 +136,8 @@ class ContainerWorkerIT {
     }
 
     private static List<String> containersOf(SunderProcess sunder) {
-        Map<String, String> label = Map.of("io.sunder.harness.pid", Long.toString(sunder.handle().pid()));
+        Map<String, String> label =
+                Map.of("io.sunder.harness.pid", Long.toString(sunder.handle().pid()));
         return DockerDaemon.connect().client().listContainersCmd().withLabelFilter(label).exec().stream()
                 .map(container -> container.getId())
                 .toList();

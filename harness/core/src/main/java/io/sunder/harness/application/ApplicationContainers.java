@@ -36,7 +36,12 @@ final class ApplicationContainers {
         }
         for (Service service : environment.application().services()) {
             int port = environment.address(service).getPort();
-            add(ServiceProcess.name(service), service.launch(), environment.routes(ApplicationEnvironment.NO_INSTANCE), service.port().orElse(port), port);
+            add(
+                    ServiceProcess.name(service),
+                    service.launch(),
+                    environment.routes(ApplicationEnvironment.NO_INSTANCE),
+                    service.port().orElse(port),
+                    port);
         }
     }
 
@@ -49,10 +54,13 @@ final class ApplicationContainers {
         environment.instancePorts().forEach(port -> known.add(LoopbackPorts.address(port)));
         Map<InetSocketAddress, TcpRelay.Upstream> forwarded = new LinkedHashMap<>();
         known.forEach(address -> forwarded.put(address, client -> TcpRelay.connect(address)));
-        environment.fixedAddresses().forEach((address, destinations) ->
-                forwarded.put(Routes.parse(address), FixedAddress.inTurn(client -> destinations.apply(routes))));
+        environment
+                .fixedAddresses()
+                .forEach((address, destinations) -> forwarded.put(
+                        Routes.parse(address), FixedAddress.inTurn(client -> destinations.apply(routes))));
         forwarded.keySet().removeIf(address -> address.getPort() == inside || !ProgramContainer.canForward(address));
-        containers.put(name, network.add(name, launch.image().get(), new ProgramContainer.Ports(inside, outside, forwarded)));
+        containers.put(
+                name, network.add(name, launch.image().get(), new ProgramContainer.Ports(inside, outside, forwarded)));
     }
 
     /** Returns the container of an instance or a service, if it has an image. */
@@ -61,6 +69,8 @@ final class ApplicationContainers {
     }
 
     Optional<String> failure() {
-        return containers.values().stream().flatMap(container -> container.failure().stream()).findFirst();
+        return containers.values().stream()
+                .flatMap(container -> container.failure().stream())
+                .findFirst();
     }
 }

@@ -60,8 +60,9 @@ public final class ApplicationEnvironment {
                                 .filter(any -> service.launch().image().isEmpty())
                                 .orElseGet(LoopbackPorts::next))));
         this.direct = new Routes(kafka, services);
-        this.instancePorts =
-                application.instances().stream().map(any -> LoopbackPorts.next()).toList();
+        this.instancePorts = application.instances().stream()
+                .map(any -> LoopbackPorts.next())
+                .toList();
     }
 
     public Application application() {
@@ -120,7 +121,9 @@ public final class ApplicationEnvironment {
         Map<String, Function<Routes, List<InetSocketAddress>>> fixed = new LinkedHashMap<>();
         application.bootstrap().ifPresent(address -> fixed.put(address, Routes::brokers));
         for (Service service : application.services()) {
-            service.address().ifPresent(address -> fixed.put(address, routes -> List.of(routes.services().get(service.name()))));
+            service.address()
+                    .ifPresent(address -> fixed.put(
+                            address, routes -> List.of(routes.services().get(service.name()))));
         }
         return fixed;
     }

@@ -57,15 +57,18 @@ public final class Deployment implements AutoCloseable {
      * @param network is called only if the application has an image
      * @throws ClusterException if an image is unavailable
      */
-    public Deployment(ApplicationEnvironment environment, Instance.Listener listener, Supplier<ApplicationNetwork> network) {
+    public Deployment(
+            ApplicationEnvironment environment, Instance.Listener listener, Supplier<ApplicationNetwork> network) {
         this.environment = environment;
         this.crashPoints = new CrashPointLog(environment);
         Application application = environment.application();
-        if (application.programs().stream().anyMatch(program -> program.launch().image().isEmpty())) {
+        if (application.programs().stream()
+                .anyMatch(program -> program.launch().image().isEmpty())) {
             // Witnesses and fixed addresses need this list, so fail now if the system has none.
             var unused = environment.host().connections();
         }
-        boolean hasImages = application.launches().stream().anyMatch(launch -> launch.image().isPresent());
+        boolean hasImages = application.launches().stream()
+                .anyMatch(launch -> launch.image().isPresent());
         Optional<ApplicationNetwork> joined = hasImages ? Optional.of(network.get()) : Optional.empty();
         this.containers = joined.map(this::prepareContainers);
         this.data = new SharedData(environment, joined);
@@ -108,7 +111,14 @@ public final class Deployment implements AutoCloseable {
         Optional<ProgramContainer> container = container(name);
         return container.isPresent()
                 ? container.get().start(launch.command(), data.forContainer(variables), log)
-                : environment.host().start(name, launch.command().orElseThrow(), environment.application().directory(), variables, log);
+                : environment
+                        .host()
+                        .start(
+                                name,
+                                launch.command().orElseThrow(),
+                                environment.application().directory(),
+                                variables,
+                                log);
     }
 
     public SharedData data() {
@@ -160,7 +170,10 @@ public final class Deployment implements AutoCloseable {
 
     /** Starts a service without waiting for it. Throws {@link ClusterException} if it cannot be launched. */
     public ServiceProcess start(Service service) {
-        ServiceProcess process = new ServiceProcess(service, environment, (variables, log) -> launch(ServiceProcess.name(service), service.launch(), variables, log));
+        ServiceProcess process = new ServiceProcess(
+                service,
+                environment,
+                (variables, log) -> launch(ServiceProcess.name(service), service.launch(), variables, log));
         services.add(process);
         closers.push(process::close);
         return process;

@@ -37,8 +37,7 @@ final class FixedAddress implements AutoCloseable {
                 () -> new ServerSocket(given.getPort(), 0, given.getAddress()));
         relays.add(new TcpRelay(listener, next));
         try {
-            relays.add(new TcpRelay(
-                    new ServerSocket(given.getPort(), 0, InetAddress.getAllByName("::1")[0]), next));
+            relays.add(new TcpRelay(new ServerSocket(given.getPort(), 0, InetAddress.getAllByName("::1")[0]), next));
         } catch (IOException noIpv6) {
             // Clients then resolve localhost to the other address.
         }

@@ -162,7 +162,10 @@ public final class Instance {
     /** Returns the number of connections on its links, whichever process holds them. Sunder's own do not count. */
     public long connections() {
         if (container.isPresent()) {
-            return container.get().connections().stream().map(TcpConnection::remote).filter(routes::contains).count();
+            return container.get().connections().stream()
+                    .map(TcpConnection::remote)
+                    .filter(routes::contains)
+                    .count();
         }
         return connectionsOutside(Set.of());
     }

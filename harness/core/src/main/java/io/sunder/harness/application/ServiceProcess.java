@@ -33,7 +33,10 @@ public final class ServiceProcess implements AutoCloseable {
      * @param launcher starts it with some variables and a log
      * @throws ClusterException if it cannot be launched, or another server has its port
      */
-    ServiceProcess(Service service, ApplicationEnvironment environment, BiFunction<Map<String, String>, Path, RunningProgram> launcher) {
+    ServiceProcess(
+            Service service,
+            ApplicationEnvironment environment,
+            BiFunction<Map<String, String>, Path, RunningProgram> launcher) {
         this.service = service;
         this.environment = environment;
         this.log = environment.file(name(service) + ".log");
@@ -41,7 +44,8 @@ public final class ServiceProcess implements AutoCloseable {
             throw new ClusterException("the port " + address().getPort() + " of the service " + service.name()
                     + " is in use; stop that server, or let the service listen on $SUNDER_PORT");
         }
-        this.program = launcher.apply(environment.ofService(service, service.port().orElse(address().getPort())), log);
+        this.program = launcher.apply(
+                environment.ofService(service, service.port().orElse(address().getPort())), log);
     }
 
     /** Returns the name of a service's log and container. */

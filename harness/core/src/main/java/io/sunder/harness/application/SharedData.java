@@ -32,8 +32,10 @@ public final class SharedData {
         this.combined = directory.resolve(".containers");
         this.volume = volume;
         List<Application.Program> programs = environment.application().programs();
-        this.programsInImages = programs.stream().anyMatch(program -> program.launch().image().isPresent());
-        this.programsOnHost = programs.stream().anyMatch(program -> program.launch().image().isEmpty());
+        this.programsInImages =
+                programs.stream().anyMatch(program -> program.launch().image().isPresent());
+        this.programsOnHost =
+                programs.stream().anyMatch(program -> program.launch().image().isEmpty());
     }
 
     /** Returns the entries of the directory. */
@@ -86,7 +88,8 @@ public final class SharedData {
                 if (Files.exists(link)) {
                     throw notShared(entry, "was written both on this machine and in a container");
                 }
-                ClusterException.wrapIo(link + " cannot be created", () -> Files.createSymbolicLink(link, combined.relativize(entry)));
+                ClusterException.wrapIo(
+                        link + " cannot be created", () -> Files.createSymbolicLink(link, combined.relativize(entry)));
             }
         }
         return relocated(variables, combined.toString());
@@ -103,7 +106,8 @@ public final class SharedData {
     }
 
     private static ClusterException notShared(Path entry, String problem) {
-        return new ClusterException("$SUNDER_DATA/" + entry.getFileName() + " " + problem
-                + ", but Sunder cannot share files between them; give all programs an 'image' or none, or let each create its own files");
+        return new ClusterException(
+                "$SUNDER_DATA/" + entry.getFileName() + " " + problem
+                        + ", but Sunder cannot share files between them; give all programs an 'image' or none, or let each create its own files");
     }
 }

@@ -70,8 +70,8 @@ public record ShellCommand(
     private Outcome run(List<String> input, BooleanSupplier stopRequested, UnaryOperator<String> realPaths)
             throws InterruptedException {
         try (OrphanGuard guard = OrphanGuard.start()) {
-            ProcessBuilder builder = new ProcessBuilder(
-                            guard.guarded(Stream.concat(SHELL.stream(), Stream.of(command)).toList()))
+            ProcessBuilder builder = new ProcessBuilder(guard.guarded(
+                            Stream.concat(SHELL.stream(), Stream.of(command)).toList()))
                     .directory(environment.application().directory().toFile())
                     .redirectInput(Files.write(file(".in"), input).toFile())
                     .redirectOutput(file(".out").toFile())

@@ -237,12 +237,15 @@ public sealed interface ApacheKafka extends JvmTarget {
         /** Returns whether a server's version is this release, or Confluent's build of the same minor release. */
         public boolean matches(String actual) {
             return actual.equals(version)
-                    || minorReleaseInConfluent(actual).filter(minor -> version.startsWith(minor + ".")).isPresent();
+                    || minorReleaseInConfluent(actual)
+                            .filter(minor -> version.startsWith(minor + "."))
+                            .isPresent();
         }
 
         /** Returns the error message for a node or an image whose version does not match. */
         public String describeMismatch(String actual, String subject) {
-            String fitting = minorReleaseInConfluent(actual).map(minor -> minor + ".0").orElse(actual);
+            String fitting =
+                    minorReleaseInConfluent(actual).map(minor -> minor + ".0").orElse(actual);
             return "the target is " + this + ", but " + subject + " runs Kafka " + actual + "; use an image of "
                     + version + ", or the target kafka:" + fitting;
         }

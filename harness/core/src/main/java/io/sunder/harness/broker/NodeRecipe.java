@@ -102,7 +102,8 @@ public record NodeRecipe(
     private static ReadyCondition readyCondition(
             Optional<YamlValue> setting, Placeholders placeholders, NodeLayout layout) {
         if (setting.isEmpty() && layout.node().role() == Node.Role.SERVICE) {
-            InetSocketAddress address = new InetSocketAddress(layout.address(), layout.listeners().get(0).port());
+            InetSocketAddress address = new InetSocketAddress(
+                    layout.address(), layout.listeners().get(0).port());
             return node -> node.isListening(address)
                     ? Optional.empty()
                     : Optional.of("is not listening at " + BrokerEndpoint.plain(address));
@@ -131,7 +132,8 @@ public record NodeRecipe(
 
         @Override
         public Optional<String> unmet(NodeView node) {
-            InetSocketAddress address = node.reach(InetSocketAddress.createUnresolved(url.getHost(), port().getAsInt()));
+            InetSocketAddress address =
+                    node.reach(InetSocketAddress.createUnresolved(url.getHost(), port().getAsInt()));
             String authority = "//" + address.getHostString() + ":" + address.getPort();
             return checkHttp(URI.create(url.toString().replaceFirst("//[^/?]*", authority)));
         }

@@ -38,7 +38,8 @@ public final class AttachedCluster extends BrokerCluster {
         this.security = spec.properties();
         this.mesh = mesh;
         this.brokers = target.brokers(security);
-        this.linkPorts = Stream.generate(LoopbackPorts::next).limit(brokers.size()).toList();
+        this.linkPorts =
+                Stream.generate(LoopbackPorts::next).limit(brokers.size()).toList();
         if (brokers.size() != spec.brokers()) {
             throw new ClusterException(
                     "the scenario has " + spec.brokers() + " brokers, but " + target.servers() + " reports "
@@ -65,7 +66,10 @@ public final class AttachedCluster extends BrokerCluster {
             return List.of();
         }
         return nodes().stream()
-                .map(broker -> new LinkEndpoint(link(broker), LoopbackPorts.address(linkPorts.get(broker.id() - 1)), directAddress(broker.id())))
+                .map(broker -> new LinkEndpoint(
+                        link(broker),
+                        LoopbackPorts.address(linkPorts.get(broker.id() - 1)),
+                        directAddress(broker.id())))
                 .toList();
     }
 

@@ -166,12 +166,17 @@ public final class ConnectionTable {
     /** The status of lsof is the same after a failure as without matches, so it must find a socket that is known to exist. */
     private static Map<Long, List<TcpConnection>> fromLsof(Set<Long> pids) throws IOException {
         long self = ProcessHandle.current().pid();
-        String list = Stream.concat(Stream.of(self), pids.stream()).distinct().map(String::valueOf).collect(Collectors.joining(","));
+        String list = Stream.concat(Stream.of(self), pids.stream())
+                .distinct()
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
         List<String> lsof = List.of("lsof", "-nP", "-iTCP", "-sTCP:ESTABLISHED,LISTEN", "-a", "-p", list, "-Fpn");
         try (ServerSocket known = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Map<Long, List<TcpConnection>> found = parseLsof(CommandOutput.withoutErrors(lsof).text());
+            Map<Long, List<TcpConnection>> found =
+                    parseLsof(CommandOutput.withoutErrors(lsof).text());
             if (!found.containsKey(self)) {
-                throw new ClusterException("lsof does not work: it does not list the open port " + known.getLocalPort());
+                throw new ClusterException(
+                        "lsof does not work: it does not list the open port " + known.getLocalPort());
             }
             found.keySet().retainAll(pids);
             return found;

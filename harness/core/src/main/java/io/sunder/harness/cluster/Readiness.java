@@ -45,7 +45,8 @@ final class Readiness {
 
     /** Like {@link #await}, but {@link StartProgress} restarts the timeout, up to a total of {@link #MAX_TIMEOUTS}. */
     void awaitWhileAdvancing(String failure, Duration timeout) {
-        StartProgress progress = new StartProgress(nodes.stream().map(ClusterNode::files).toList());
+        StartProgress progress =
+                new StartProgress(nodes.stream().map(ClusterNode::files).toList());
         Duration interval = timeout.dividedBy(PROGRESS_CHECKS_PER_TIMEOUT);
         long startNanos = System.nanoTime();
         Deadline limit = Deadline.after(timeout.multipliedBy(MAX_TIMEOUTS));

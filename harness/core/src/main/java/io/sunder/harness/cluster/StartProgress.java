@@ -20,12 +20,18 @@ final class StartProgress {
     /** Returns whether a node has logged a new kind of message since the previous call. */
     boolean hasAdvanced() {
         long before = messages;
-        messages = nodes.stream().mapToLong(node -> distinctMessages(node.logFrom(0))).sum();
+        messages = nodes.stream()
+                .mapToLong(node -> distinctMessages(node.logFrom(0)))
+                .sum();
         return messages > before;
     }
 
     private static long distinctMessages(String log) {
         String completeLines = log.substring(0, log.lastIndexOf('\n') + 1);
-        return completeLines.lines().map(line -> WORD_WITH_DIGIT.matcher(line).replaceAll("")).distinct().count();
+        return completeLines
+                .lines()
+                .map(line -> WORD_WITH_DIGIT.matcher(line).replaceAll(""))
+                .distinct()
+                .count();
     }
 }

@@ -113,7 +113,9 @@ public final class SimulatedRun {
             List<String> rewritten = installation.plugins(jars);
             plugins.put(target.toString(), rewritten);
             inputs.addAll(classPath.originals());
-            Stream.concat(classPath.jars().stream(), rewritten.stream()).map(Path::of).forEach(inputs::add);
+            Stream.concat(classPath.jars().stream(), rewritten.stream())
+                    .map(Path::of)
+                    .forEach(inputs::add);
         }
         List<String> options = new ArrayList<>();
         run.scenario().workload().application().ifPresent(application -> {
@@ -122,7 +124,8 @@ public final class SimulatedRun {
             inputs.addAll(SimulatedApplication.files(application));
         });
         console.progress("starting the simulation");
-        WorkerMessage result = simulate(run, task(run, installation, options, inputs), request(run, written, classPaths, plugins));
+        WorkerMessage result =
+                simulate(run, task(run, installation, options, inputs), request(run, written, classPaths, plugins));
         sealSchedule(run.directory().schedule());
         if (run.stop().isRequested()) {
             throw stopped(run);

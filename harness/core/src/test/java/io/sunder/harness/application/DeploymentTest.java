@@ -82,7 +82,8 @@ class DeploymentTest {
 
     private static String ps(String column, ProcessIdentity process) {
         List<String> command = List.of("ps", "-o", column + "=", "-p", Long.toString(process.pid()));
-        return ClusterException.wrapIo("ps failed", () -> CommandOutput.of(command)).text();
+        return ClusterException.wrapIo("ps failed", () -> CommandOutput.of(command))
+                .text();
     }
 
     /** Ctrl-C goes to the process group of the harness. */
@@ -92,7 +93,8 @@ class DeploymentTest {
         assertThat(ps("pgid", process("main"))).isEqualTo(line("main"));
 
         var environment = Deployments.environment("command: x", directory, number -> 1);
-        var command = new ShellCommand("setup", "test $(ps -o pgid= -p $$) = $$", environment, Map.of(), Duration.ofSeconds(30));
+        var command = new ShellCommand(
+                "setup", "test $(ps -o pgid= -p $$) = $$", environment, Map.of(), Duration.ofSeconds(30));
         assertThat(command.run(List.of(), () -> false)).isInstanceOf(ShellCommand.Printed.class);
     }
 
@@ -108,7 +110,8 @@ class DeploymentTest {
     @ParameterizedTest
     @ValueSource(strings = {"%s & wait", "(env -i %s &); sleep 600", "env -i perl -e 'setpgrp; exec @ARGV' %s & wait"})
     void pauseAndKillReachTheChildrenOfAWrapper(String wrapper) {
-        Instance instance = start(wrapper.replace("%s", "sh -c 'echo $$ > child; exec sleep 600'"), 1).get(1);
+        Instance instance = start(wrapper.replace("%s", "sh -c 'echo $$ > child; exec sleep 600'"), 1)
+                .get(1);
         ProcessIdentity child = process("child");
 
         instance.pause();
@@ -138,8 +141,9 @@ class DeploymentTest {
 
     @Test
     void closingKillsAPausedInstanceAndItsDaemon() {
-        Deployment instances =
-                start("(perl -MPOSIX -e 'setsid; exec @ARGV' sh -c 'echo $$ > daemon; exec sleep 600' &); echo $$ > main; sleep 600", 1);
+        Deployment instances = start(
+                "(perl -MPOSIX -e 'setsid; exec @ARGV' sh -c 'echo $$ > daemon; exec sleep 600' &); echo $$ > main; sleep 600",
+                1);
         List<ProcessIdentity> processes = List.of(process("daemon"), process("main"));
         instances.get(1).pause();
 
@@ -174,8 +178,9 @@ class DeploymentTest {
 
         public static void main(String[] args) throws IOException, InterruptedException {
             Path main = Path.of("main");
-            String command = "(perl -MPOSIX -e 'setsid; exec @ARGV' perl -e '$| = 1; print qq($$\\n); sleep 600' > daemon &);"
-                    + " until [ -s daemon ]; do sleep 0.1; done; exec env -i /bin/sh -c 'echo $$ > main; exec sleep 600'";
+            String command =
+                    "(perl -MPOSIX -e 'setsid; exec @ARGV' perl -e '$| = 1; print qq($$\\n); sleep 600' > daemon &);"
+                            + " until [ -s daemon ]; do sleep 0.1; done; exec env -i /bin/sh -c 'echo $$ > main; exec sleep 600'";
             ProcessSession session = ProcessSession.start(command, Path.of("."), Map.of(), Path.of("log"));
             while (main.toFile().length() == 0) {
                 Thread.sleep(10);
@@ -202,8 +207,8 @@ class DeploymentTest {
 
     @Test
     void standardInputStaysOpen() {
-        Instance instance =
-                start("perl -e 'alarm 1; <STDIN>'; echo $? > status; sleep 600", 1).get(1);
+        Instance instance = start("perl -e 'alarm 1; <STDIN>'; echo $? > status; sleep 600", 1)
+                .get(1);
         assertThat(line("status")).isEqualTo("142");
         assertThat(instance.isAlive()).isTrue();
     }

@@ -36,7 +36,8 @@ public final class Deployments {
 
     /** Starts the instances. */
     public static Deployment start(ApplicationEnvironment environment, Instance.Listener listener) {
-        Deployment deployment = new Deployment(environment, listener, () -> ApplicationNetwork.create(ImageSettings.of(System.getenv()), step -> {}));
+        Deployment deployment = new Deployment(
+                environment, listener, () -> ApplicationNetwork.create(ImageSettings.of(System.getenv()), step -> {}));
         deployment.all().forEach(Instance::start);
         return deployment;
     }

@@ -37,7 +37,13 @@ class InstanceContainerIT {
                 Deployments.command(COMMAND) + ", image: '" + image + "'", directory, number -> 1);
         try (Deployment instances = Deployments.start(environment, (one, change) -> {})) {
             Instance instance = instances.get(1);
-            LongSupplier ticks = () -> new File(instances.data().forReading(environment.ofCommand(0)).get("SUNDER_DATA"), "ticks").length();
+            LongSupplier ticks = () -> new File(
+                            instances
+                                    .data()
+                                    .forReading(environment.ofCommand(0))
+                                    .get("SUNDER_DATA"),
+                            "ticks")
+                    .length();
             awaitGrowth(ticks);
 
             instance.pause();

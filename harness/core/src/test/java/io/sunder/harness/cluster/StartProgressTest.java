@@ -20,7 +20,10 @@ class StartProgressTest {
         Files.writeString(node.log(), "[10:00:01.5] Node -2 disconnected after 7ms, id x-Yz3_a\n");
         assertThat(progress.hasAdvanced()).isTrue();
 
-        Files.writeString(node.log(), "[10:00:02.25] Node 101 disconnected after 12ms, id 9bQ\n[10:00:03.0] Load", StandardOpenOption.APPEND);
+        Files.writeString(
+                node.log(),
+                "[10:00:02.25] Node 101 disconnected after 12ms, id 9bQ\n[10:00:03.0] Load",
+                StandardOpenOption.APPEND);
         assertThat(progress.hasAdvanced()).isFalse();
 
         Files.writeString(node.log(), "ing logs\n", StandardOpenOption.APPEND);

@@ -70,8 +70,9 @@ final class TestSettings {
                 Optional.empty());
         if (choice.orDefault().mayUseImages()
                 && TestSettings.class.getResource("/org/testcontainers/DockerClientFactory.class") == null) {
-            throw new ExtensionConfigurationException("@SunderTest of " + test
-                    + " runs in containers on this machine; add org.testcontainers:testcontainers 2 to the test dependencies");
+            throw new ExtensionConfigurationException(
+                    "@SunderTest of " + test
+                            + " runs in containers on this machine; add org.testcontainers:testcontainers 2 to the test dependencies");
         }
         return choice.settings(
                 scenario,

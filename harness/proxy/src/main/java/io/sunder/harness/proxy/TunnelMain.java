@@ -41,7 +41,10 @@ public final class TunnelMain {
         List<ServerSocket> listeners = new ArrayList<>();
         for (String address : List.of(arguments).subList(1, arguments.length)) {
             int colon = address.lastIndexOf(':');
-            listeners.add(new ServerSocket(Integer.parseInt(address.substring(colon + 1)), 0, InetAddress.getByName(address.substring(0, colon))));
+            listeners.add(new ServerSocket(
+                    Integer.parseInt(address.substring(colon + 1)),
+                    0,
+                    InetAddress.getByName(address.substring(0, colon))));
         }
         String token = Objects.requireNonNull(System.getenv(EngineMain.TOKEN));
         var unused = serve(new ServerSocket(Integer.parseInt(arguments[0])), token, listeners);
@@ -53,7 +56,8 @@ public final class TunnelMain {
         return new TcpRelay(entrance, harness -> {
             harness.setSoTimeout(HEADER_TIMEOUT_MS);
             DataInputStream header = new DataInputStream(harness.getInputStream());
-            if (!MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), header.readUTF().getBytes(StandardCharsets.UTF_8))) {
+            if (!MessageDigest.isEqual(
+                    token.getBytes(StandardCharsets.UTF_8), header.readUTF().getBytes(StandardCharsets.UTF_8))) {
                 throw new IOException("the token is wrong");
             }
             Socket carried = switch (Request.valueOf(header.readUTF())) {

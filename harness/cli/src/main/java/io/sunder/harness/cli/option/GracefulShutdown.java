@@ -59,11 +59,13 @@ public final class GracefulShutdown implements AutoCloseable {
             try {
                 Class<?> signal = Class.forName("sun.misc.Signal");
                 Class<?> type = Class.forName("sun.misc.SignalHandler");
-                Object handler = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    request(code);
-                    return null;
-                });
-                signal.getMethod("handle", signal, type).invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
+                Object handler = Proxy.newProxyInstance(
+                        type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                            request(code);
+                            return null;
+                        });
+                signal.getMethod("handle", signal, type)
+                        .invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
             } catch (ReflectiveOperationException e) {
                 System.err.println("sunder: this JVM cannot handle SIG" + name + ", which will end a run at once");
             }

@@ -21,9 +21,10 @@ public final class RuntimeOptions {
     @Option(
             names = "--runtime",
             paramLabel = "RUNTIME",
-            description = "Where nodes run: process (local processes; needs Linux), docker (containers), or simulation"
-                    + " (one JVM in virtual time, which a seed replays exactly). Default: process where it works,"
-                    + " otherwise docker; for hunt, simulation if it is possible; for replay and shrink, as in the run.")
+            description =
+                    "Where nodes run: process (local processes; needs Linux), docker (containers), or simulation"
+                            + " (one JVM in virtual time, which a seed replays exactly). Default: process where it works,"
+                            + " otherwise docker; for hunt, simulation if it is possible; for replay and shrink, as in the run.")
     private Optional<ClusterRuntime> runtime = Optional.empty();
 
     @Option(
@@ -38,16 +39,16 @@ public final class RuntimeOptions {
     @Option(
             names = "--image",
             paramLabel = "KIND=IMAGE",
-            description =
-                    "The image for kafka, target-broker or toxiproxy, in containers; may be repeated."
- + " {version} stands for the Kafka release. Default: the"
-                            + " published images, or those built by 'sunder setup images'.")
+            description = "The image for kafka, target-broker or toxiproxy, in containers; may be repeated."
+                    + " {version} stands for the Kafka release. Default: the"
+                    + " published images, or those built by 'sunder setup images'.")
     private List<NameValue> images = new ArrayList<>();
 
     @Option(
             names = "--ready-timeout",
             paramLabel = "TIME",
-            description = "How long an application may take to start, and a starting cluster may make no progress (default: 60s; for hunt, 2m).")
+            description =
+                    "How long an application may take to start, and a starting cluster may make no progress (default: 60s; for hunt, 2m).")
     private Optional<Duration> readyTimeout = Optional.empty();
 
     /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */

@@ -170,7 +170,9 @@ public record Prerequisite(Grade grade, String subject, String description) {
         String details = String.format(Locale.ROOT, "%.1f GiB of memory for containers", (double) total / GIB);
         return total >= MIN_MEMORY_BYTES
                 ? ok("engine", details)
-                : optional("engine", details + "; three brokers and their links need about 3 GiB: raise the engine's limit");
+                : optional(
+                        "engine",
+                        details + "; three brokers and their links need about 3 GiB: raise the engine's limit");
     }
 
     /** Checks the images of a daemon that is reachable. */

@@ -26,7 +26,10 @@ public final class DefaultRuntime {
         return choose(settings, () -> WorkerHosts.obstacle(console::progress), console);
     }
 
-    static HuntSettings choose(Function<ClusterRuntime, HuntSettings> settings, Supplier<Optional<String>> machineObstacle, Console console) {
+    static HuntSettings choose(
+            Function<ClusterRuntime, HuntSettings> settings,
+            Supplier<Optional<String>> machineObstacle,
+            Console console) {
         HuntSettings simulated = settings.apply(Runtimes.forExactReplay());
         if (simulated.base().filter(base -> base.instances() > 0).isPresent()) {
             return settings.apply(Runtimes.byDefault());

@@ -51,7 +51,9 @@ class DefaultRuntimeTest {
     }
 
     private ClusterRuntime choose(boolean hasJdk) {
-        return DefaultRuntime.choose(this::settings, () -> hasJdk ? Optional.empty() : Optional.of("no JDK 25"), console).runtime();
+        return DefaultRuntime.choose(
+                        this::settings, () -> hasJdk ? Optional.empty() : Optional.of("no JDK 25"), console)
+                .runtime();
     }
 
     private String printed() {

@@ -107,7 +107,8 @@ class ShrinkDirectoryTest {
         assertEquals(
                 "sunder run s.yaml",
                 ShrinkReport.command(
-                        Path.of("s.yaml"), Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
+                        Path.of("s.yaml"),
+                        Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
         assertEquals(
                 "sunder run s.yaml --runtime simulation",
                 ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation")));

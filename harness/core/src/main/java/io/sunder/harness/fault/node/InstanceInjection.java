@@ -107,7 +107,10 @@ class InstanceInjection implements Injection {
     /** The threads of a killed process may hold its sockets a little longer than the process is listed. */
     private void proveEnd(Instance instance, String proof) {
         BooleanSupplier closed = () -> instance.connections() == 0;
-        LongSupplier remaining = () -> Deadline.after(CLOSE_TIMEOUT).await(closed, POLL_INTERVAL, "ending " + instance.name()) ? 0 : instance.connections();
+        LongSupplier remaining =
+                () -> Deadline.after(CLOSE_TIMEOUT).await(closed, POLL_INTERVAL, "ending " + instance.name())
+                        ? 0
+                        : instance.connections();
         prove(instance, remaining, proof);
     }
 
@@ -117,7 +120,8 @@ class InstanceInjection implements Injection {
         try {
             unaffectedConnections = count.getAsLong();
         } catch (ClusterException e) {
-            whyNoWitness = Optional.of("another process may hold connections of " + instance.describe() + ": " + e.getMessage());
+            whyNoWitness = Optional.of(
+                    "another process may hold connections of " + instance.describe() + ": " + e.getMessage());
             return;
         }
         if (unaffectedConnections == 0) {

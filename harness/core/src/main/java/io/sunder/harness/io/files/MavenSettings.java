@@ -41,10 +41,13 @@ final class MavenSettings {
             switch (option.group(1)) {
                 case "-s", "--settings" -> settings.withUserSettingsXmlOverride(existing(value));
                 // The resolver reads global settings only if it has an installation directory.
-                case "-gs", "--global-settings" -> settings.withGlobalSettingsXmlOverride(existing(value))
-                        .withMavenSystemHomeOverride(existing(value).getParent());
-                case "-P", "--activate-profiles" -> Stream.of(value.split(",", -1))
-                        .forEach(id -> (id.matches("[!-].*") ? inactive : active).add(id.replaceFirst("^[!+?-]+", "")));
+                case "-gs", "--global-settings" ->
+                    settings.withGlobalSettingsXmlOverride(existing(value))
+                            .withMavenSystemHomeOverride(existing(value).getParent());
+                case "-P", "--activate-profiles" ->
+                    Stream.of(value.split(",", -1))
+                            .forEach(id ->
+                                    (id.matches("[!-].*") ? inactive : active).add(id.replaceFirst("^[!+?-]+", "")));
                 default -> define(value, properties);
             }
         }
@@ -73,7 +76,8 @@ final class MavenSettings {
                 .map(directory -> new File(directory, "mvn"))
                 .filter(File::isFile)
                 .limit(1)
-                .map(mvn -> ClusterException.wrapIo(mvn + " cannot be read", () -> mvn.toPath().toRealPath()))
+                .map(mvn -> ClusterException.wrapIo(
+                        mvn + " cannot be read", () -> mvn.toPath().toRealPath()))
                 .flatMap(mvn -> Stream.of(mvn.resolveSibling(".."), mvn.resolveSibling("../libexec")))
                 .filter(home -> Files.isRegularFile(home.resolve("conf/settings.xml")))
                 .findFirst();

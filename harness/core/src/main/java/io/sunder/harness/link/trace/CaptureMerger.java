@@ -57,7 +57,9 @@ final class CaptureMerger {
     private long lastPollNanos = Long.MIN_VALUE;
 
     CaptureMerger(List<CaptureSource> sources, LongSupplier nanoTime, LongSupplier marker, Listener listener) {
-        this.engines = sources.stream().map(source -> new Engine(source, source.isInProcess() && sources.size() > 1)).toList();
+        this.engines = sources.stream()
+                .map(source -> new Engine(source, source.isInProcess() && sources.size() > 1))
+                .toList();
         this.nanoTime = nanoTime;
         this.marker = marker;
         this.listener = listener;
@@ -90,7 +92,10 @@ final class CaptureMerger {
             caughtUp &= batch.untilNanos() == batch.nowNanos();
             engine.untilNanos = batch.overflowed() ? lastNanos(engine) : batch.untilNanos();
         }
-        passOn(engines.stream().mapToLong(engine -> commonNanos(engine, engine.untilNanos)).min().orElseThrow());
+        passOn(engines.stream()
+                .mapToLong(engine -> commonNanos(engine, engine.untilNanos))
+                .min()
+                .orElseThrow());
         if (overflowed) {
             throw new IOException("the frames in transit exceeded the capture buffer");
         }

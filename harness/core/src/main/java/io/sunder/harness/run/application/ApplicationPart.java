@@ -58,8 +58,9 @@ public final class ApplicationPart implements RunPart {
                             + " as in 'cut: {from: instance(1), to: service(db)}'; to kill it, make it one of the 'programs'");
         }
         if (sendsToFixedPortOfImage(application)) {
-            return Optional.of("the URL of 'send' has a fixed port of this machine, but Sunder reaches a program in an image only at"
-                    + " ${SUNDER_PORT}; use that in the URL, and pass it to the program with 'env'");
+            return Optional.of(
+                    "the URL of 'send' has a fixed port of this machine, but Sunder reaches a program in an image only at"
+                            + " ${SUNDER_PORT}; use that in the URL, and pass it to the program with 'env'");
         }
         long records = RunningApplication.input(scenario, application).count();
         return records >= scenario.limits().minAcknowledged()
@@ -70,9 +71,11 @@ public final class ApplicationPart implements RunPart {
 
     private static boolean sendsToFixedPortOfImage(Application application) {
         return application.launches().stream().allMatch(launch -> launch.image().isPresent())
-                && application.services().stream().allMatch(service -> service.address().isEmpty())
-                && application.inputs().stream().anyMatch(input -> input.destination() instanceof Input.Request request
-                        && request.url().matches("https?://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/.*)?"));
+                && application.services().stream()
+                        .allMatch(service -> service.address().isEmpty())
+                && application.inputs().stream()
+                        .anyMatch(input -> input.destination() instanceof Input.Request request
+                                && request.url().matches("https?://(localhost|127\\.0\\.0\\.1)(:\\d+)?(/.*)?"));
     }
 
     private static boolean misusesService(Fault fault, Scenario scenario) {

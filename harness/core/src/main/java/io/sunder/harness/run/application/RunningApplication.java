@@ -57,7 +57,10 @@ final class RunningApplication implements AutoCloseable {
                                     .get(name)),
                             application.instances().size());
         }
-        this.deployment = new Deployment(environment, listener, () -> ApplicationNetwork.of(bed.cluster(), run.settings().images(), run.console()::progress));
+        this.deployment = new Deployment(
+                environment,
+                listener,
+                () -> ApplicationNetwork.of(bed.cluster(), run.settings().images(), run.console()::progress));
         this.topics = new ApplicationTopics(bed.brokers().clientProperties());
     }
 

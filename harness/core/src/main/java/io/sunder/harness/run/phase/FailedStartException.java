@@ -57,8 +57,10 @@ public final class FailedStartException extends ClusterException {
                             (partition, event) -> {})
                     .poll(journal.elapsed());
         }
-        Seal.writeSchedule(directory, settings.runtime(),
-                        new ScheduleFile(settings, partition -> List.of())
-                                .text(faults.injected(), scenario.limits().time()));
+        Seal.writeSchedule(
+                directory,
+                settings.runtime(),
+                new ScheduleFile(settings, partition -> List.of())
+                        .text(faults.injected(), scenario.limits().time()));
     }
 }

@@ -180,7 +180,8 @@ public final class ScheduleFile {
                 .orElseThrow(() -> new RunException("the run's schedule names an unknown engine '" + text + "'"));
     }
 
-    private static ImageSettings images(Map<String, String> recorded, Scenario scenario, Map<String, String> environment) {
+    private static ImageSettings images(
+            Map<String, String> recorded, Scenario scenario, Map<String, String> environment) {
         Map<String, String> images = new LinkedHashMap<>();
         copy(recorded, "kafka", images, "kafka");
         copy(recorded, "target-broker", images, "target-broker");

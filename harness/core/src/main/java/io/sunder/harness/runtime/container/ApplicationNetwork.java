@@ -50,17 +50,20 @@ public final class ApplicationNetwork implements AutoCloseable {
         } catch (ClusterException e) {
             throw new ClusterException("the workload's 'image' needs a container engine: " + e.getMessage(), e);
         }
-        String javaImage = ImageFinder.pulling(daemon, progress).javaImages(settings).get(0);
+        String javaImage =
+                ImageFinder.pulling(daemon, progress).javaImages(settings).get(0);
         return new ApplicationNetwork(RunNetwork.create(daemon), true, javaImage, progress);
     }
 
     /** Prepares the place of a program without starting it, and pulls its image if that is missing. */
     public ProgramContainer add(String name, String image, ProgramContainer.Ports ports) {
         String present = images.require(image);
-        ShellContainer processes = network.own(new ShellContainer(network.daemon(), javaImage, network.name() + "-" + name));
+        ShellContainer processes =
+                network.own(new ShellContainer(network.daemon(), javaImage, network.name() + "-" + name));
         processes.addVolume(network.volume("application", Map.of()), DATA);
         // The nodes have the lowest addresses.
-        ShellContainer gateway = network.container(javaImage, "tunnel-" + name, network.subnet().addressFromEnd(programs.size()));
+        ShellContainer gateway =
+                network.container(javaImage, "tunnel-" + name, network.subnet().addressFromEnd(programs.size()));
         ProgramContainer program = new ProgramContainer(gateway, processes, present, ports);
         programs.add(program);
         withVolume.add(processes);
@@ -70,9 +73,13 @@ public final class ApplicationNetwork implements AutoCloseable {
 
     /** Copies a file or a directory into the volume. */
     public void put(Path source) {
-        network.daemon().call("copy " + source + " into a volume", docker -> docker.copyArchiveToContainerCmd(withVolume.get(0).name())
-                .withHostResource(source.toString())
-                .withRemotePath(DATA));
+        network.daemon()
+                .call(
+                        "copy " + source + " into a volume",
+                        docker -> docker.copyArchiveToContainerCmd(
+                                        withVolume.get(0).name())
+                                .withHostResource(source.toString())
+                                .withRemotePath(DATA));
         makeWritable(DATA + "/" + source.getFileName());
     }
 

@@ -20,11 +20,13 @@ public final class ContainerCheck {
      */
     public static void run(DockerDaemon daemon, ImageSettings settings, ClusterProgress progress) {
         daemon.requireConsentToPublish(System.getenv());
-        ImageFinder finder = new ImageFinder(ImageSource.of(daemon, Optional.of(progress)).withoutRetries());
+        ImageFinder finder =
+                new ImageFinder(ImageSource.of(daemon, Optional.of(progress)).withoutRetries());
         String image = finder.javaImages(settings).get(0);
         try (RunNetwork network = RunNetwork.create(daemon)) {
             // The first address belongs to the gateway.
-            ShellContainer container = network.container(image, "check", network.subnet().address(2));
+            ShellContainer container =
+                    network.container(image, "check", network.subnet().address(2));
             new EngineContainer(container, List.of(), 0).awaitReady(TIMEOUT);
         }
     }

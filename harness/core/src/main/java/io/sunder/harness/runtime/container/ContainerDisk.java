@@ -25,7 +25,8 @@ final class ContainerDisk implements NodeDisk {
     }
 
     /** Adds an empty disk to a node's container that is not started yet, if the node needs one. */
-    static Optional<ContainerDisk> create(RunNetwork network, ShellContainer container, Node node, FaultSupport support) {
+    static Optional<ContainerDisk> create(
+            RunNetwork network, ShellContainer container, Node node, FaultSupport support) {
         if (support.diskBytes().isEmpty() || !node.isBroker()) {
             return Optional.empty();
         }
@@ -60,8 +61,8 @@ final class ContainerDisk implements NodeDisk {
     /** Returns whether a megabyte cannot be written to the disk. */
     synchronized boolean isFull() {
         String probe = ContainerSetup.DATA + "/.sunder-probe";
-        CommandOutput written =
-                container.run("head -c 1048576 /dev/zero >" + probe + "; written=$?; rm -f " + probe + "; exit $written");
+        CommandOutput written = container.run(
+                "head -c 1048576 /dev/zero >" + probe + "; written=$?; rm -f " + probe + "; exit $written");
         return written.status() != 0 && written.text().contains(NO_SPACE);
     }
 }

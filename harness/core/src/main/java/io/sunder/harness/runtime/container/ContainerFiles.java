@@ -68,7 +68,8 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
-            OutputStream out = new BufferedOutputStream(CloseShieldOutputStream.wrap(Channels.newOutputStream(archive)));
+            OutputStream out =
+                    new BufferedOutputStream(CloseShieldOutputStream.wrap(Channels.newOutputStream(archive)));
             try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
                 tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
                 content.accept(tar);
@@ -76,7 +77,9 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
             InputStream in = Channels.newInputStream(archive.position(0));
             daemon.call(
                     "copy files into container " + container,
-                    docker -> docker.copyArchiveToContainerCmd(container).withRemotePath("/").withTarInputStream(in));
+                    docker -> docker.copyArchiveToContainerCmd(container)
+                            .withRemotePath("/")
+                            .withTarInputStream(in));
         } catch (IOException e) {
             throw new ClusterException(
                     "files for container " + container + " cannot be archived: " + IoReason.of(e), e);

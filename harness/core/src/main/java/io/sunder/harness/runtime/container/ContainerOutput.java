@@ -34,7 +34,8 @@ final class ContainerOutput extends ResultCallback.Adapter<Frame> {
 
     @Override
     public void close() throws IOException {
-        try (out; err) {
+        try (out;
+                err) {
             super.close();
         } finally {
             end.complete(null);

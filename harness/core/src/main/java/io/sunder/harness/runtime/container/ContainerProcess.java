@@ -56,7 +56,8 @@ public final class ContainerProcess {
 
         /** Returns streams without input that append the output to a file. */
         public static Streams appendingTo(Path log) {
-            return to(ClusterException.wrapIo(log + " cannot be written", () -> new FileOutputStream(log.toFile(), true)));
+            return to(ClusterException.wrapIo(
+                    log + " cannot be written", () -> new FileOutputStream(log.toFile(), true)));
         }
     }
 
@@ -65,15 +66,22 @@ public final class ContainerProcess {
             ShellContainer container, List<String> command, Map<String, String> environment, Streams streams) {
         DockerDaemon daemon = container.daemon();
         String action = "run " + command.get(0) + " in container " + container.name();
-        String exec = daemon.call(action, docker -> docker.execCreateCmd(container.name())
-                        .withAttachStdin(streams.in().isPresent())
-                        .withAttachStdout(true)
-                        .withAttachStderr(true)
-                        .withEnv(variables(environment))
-                        .withCmd(command.toArray(String[]::new)))
+        String exec = daemon.call(
+                        action,
+                        docker -> docker.execCreateCmd(container.name())
+                                .withAttachStdin(streams.in().isPresent())
+                                .withAttachStdout(true)
+                                .withAttachStderr(true)
+                                .withEnv(variables(environment))
+                                .withCmd(command.toArray(String[]::new)))
                 .getId();
         ContainerOutput output = new ContainerOutput(streams.out(), streams.err());
-        daemon.open(action, daemon.client().execStartCmd(exec).withStdIn(streams.in().map(DockerDaemon::input).orElse(null)), output);
+        daemon.open(
+                action,
+                daemon.client()
+                        .execStartCmd(exec)
+                        .withStdIn(streams.in().map(DockerDaemon::input).orElse(null)),
+                output);
 
         Supplier<Optional<InspectExecResponse>> state =
                 () -> daemon.callIfExists(action, docker -> docker.inspectExecCmd(exec));
@@ -95,7 +103,9 @@ public final class ContainerProcess {
         if (state.map(InspectExecResponse::isRunning).orElse(false)) {
             return OptionalInt.empty();
         }
-        return OptionalInt.of(state.map(InspectExecResponse::getExitCodeLong).map(Long::intValue).orElse(KILLED));
+        return OptionalInt.of(state.map(InspectExecResponse::getExitCodeLong)
+                .map(Long::intValue)
+                .orElse(KILLED));
     }
 
     /**
@@ -134,12 +144,14 @@ public final class ContainerProcess {
         AttachContainerCmd attach = daemon.attach(name);
         streams.in().map(DockerDaemon::input).ifPresent(attach::withStdIn);
         daemon.open(action, attach, output);
-        daemon.open(action, daemon.client().waitContainerCmd(name).withCondition(WaitContainerCondition.NEXT_EXIT), exit);
+        daemon.open(
+                action, daemon.client().waitContainerCmd(name).withCondition(WaitContainerCondition.NEXT_EXIT), exit);
         daemon.call(action, docker -> docker.startContainerCmd(name));
         return new ContainerProcess(
                 output,
                 exit::status,
-                () -> daemon.change("stop " + name, daemon.client().killContainerCmd(name).withSignal("TERM")));
+                () -> daemon.change(
+                        "stop " + name, daemon.client().killContainerCmd(name).withSignal("TERM")));
     }
 
     private static List<String> variables(Map<String, String> environment) {

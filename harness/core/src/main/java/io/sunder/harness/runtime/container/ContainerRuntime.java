@@ -80,8 +80,7 @@ public final class ContainerRuntime implements ClusterRuntime {
         Images images = ImageFinder.pulling(daemon, console::progress).find(needed, console::note);
         console.print("runtime   docker: " + daemon.version() + ", " + images.describe());
         if (daemon.publishesOnAllAddresses()) {
-            console.note("the ports of the brokers and the link engines are open on all addresses of "
-                    + daemon.host());
+            console.note("the ports of the brokers and the link engines are open on all addresses of " + daemon.host());
         }
         return new Plan(daemon, images);
     }

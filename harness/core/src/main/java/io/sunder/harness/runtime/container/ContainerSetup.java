@@ -88,7 +88,8 @@ final class ContainerSetup {
         if (hasRemoteStore()) {
             container.addVolume(network.volume("remote-store", Map.of()), REMOTE_STORE);
         }
-        container.withWorkingDirectory(HOME)
+        container
+                .withWorkingDirectory(HOME)
                 .withCreateContainerCmdModifier(command -> command.withHostName(node.name()))
                 .start();
     }
@@ -182,7 +183,10 @@ final class ContainerSetup {
     /** Starts the program of a target that is installed, and appends its output to a file. */
     ContainerProcess launch(Target program, Path log) {
         List<String> command = recipe.map(NodeRecipe::commandInImage)
-                .orElseGet(() -> List.of("/bin/sh", HOME + "/" + SCRIPT, images.jars(program.jvm().orElseThrow())));
+                .orElseGet(() -> List.of(
+                        "/bin/sh",
+                        HOME + "/" + SCRIPT,
+                        images.jars(program.jvm().orElseThrow())));
         ContainerProcess.Streams streams = ContainerProcess.Streams.appendingTo(log);
         if (isInOwnImage(program)) {
             return ContainerProcess.start(container, command, environment, streams);

@@ -74,10 +74,12 @@ public final class DockerCluster extends BrokerCluster {
             Map<String, EngineContainer> engines = new ConcurrentHashMap<>();
             Supplier<EngineContainer> clients = () -> Objects.requireNonNull(engines.get(Addresses.CLIENT));
             ContainerAddresses addresses = new ContainerAddresses(
-                    network.subnet(), spec.topology(), port -> clients.get().container().hostAddress(port));
+                    network.subnet(),
+                    spec.topology(),
+                    port -> clients.get().container().hostAddress(port));
             startEngines(network, addresses, images, seed, engines);
-            Optional<RealToxiproxy> toxiproxy =
-                    images.toxiproxy().map(image -> clients.get().startToxiproxy(network, image, addresses.toxiproxy()));
+            Optional<RealToxiproxy> toxiproxy = images.toxiproxy()
+                    .map(image -> clients.get().startToxiproxy(network, image, addresses.toxiproxy()));
             progress.step("creating the nodes' containers");
             Credentials credentials = Credentials.generate(spec.security(), addresses);
             List<NodeContainer> containers = new ArrayList<>();
@@ -106,19 +108,22 @@ public final class DockerCluster extends BrokerCluster {
         List<Integer> published = new ArrayList<>();
         addresses.brokers().forEach(broker -> published.add(addresses.port(broker, Purpose.CLIENT)));
         observed(addresses).forEach(node -> published.add(addresses.port(node, Purpose.DIRECT)));
-        ShellContainer clients = network.container(images.engine(), "links-" + Addresses.CLIENT, addresses.clientEngine());
+        ShellContainer clients =
+                network.container(images.engine(), "links-" + Addresses.CLIENT, addresses.clientEngine());
         engines.put(Addresses.CLIENT, new EngineContainer(clients, published, seed));
         for (Node node : addresses.nodes()) {
             String from = Integer.toString(node.id());
             if (addresses.links().stream().anyMatch(link -> link.id().from().equals(from))) {
                 ShellContainer own = network.container(images.engine(), "links-" + node.name(), addresses.engine(node));
-                engines.put(from, new EngineContainer(own, List.of(), new SplittableRandom(seed).nextLong() + node.id()));
+                engines.put(
+                        from, new EngineContainer(own, List.of(), new SplittableRandom(seed).nextLong() + node.id()));
             }
         }
     }
 
     private static List<Node> observed(ContainerAddresses addresses) {
-        return Stream.concat(addresses.brokers().stream(), addresses.controllers().stream()).toList();
+        return Stream.concat(addresses.brokers().stream(), addresses.controllers().stream())
+                .toList();
     }
 
     private static void addDirectRoutes(EngineContainer clients, ContainerAddresses addresses) {

@@ -112,7 +112,9 @@ public final class DockerDaemon {
                 || String.valueOf(info.getSecurityOptions()).contains("name=rootless")) {
             return false;
         }
-        return callIfExists("inspect its default network", docker -> docker.inspectNetworkCmd().withNetworkId("bridge"))
+        return callIfExists(
+                        "inspect its default network",
+                        docker -> docker.inspectNetworkCmd().withNetworkId("bridge"))
                 .stream()
                 .flatMap(bridge -> bridge.getIpam().getConfig().stream())
                 .anyMatch(config -> address.equals(config.getGateway()));
@@ -138,8 +140,8 @@ public final class DockerDaemon {
     /** Requires a socket that exists and that this user may read and write, as tested by {@code mayOpen}. */
     static void requireSocket(Path socket, Predicate<Path> mayOpen) {
         if (!Files.exists(socket)) {
-            throw new ClusterException("no Docker daemon: DOCKER_HOST names " + socket
-                    + ", which does not exist; start the daemon");
+            throw new ClusterException(
+                    "no Docker daemon: DOCKER_HOST names " + socket + ", which does not exist; start the daemon");
         }
         if (!mayOpen.test(socket)) {
             throw new ClusterException("no permission to use Docker: " + socket + " cannot be opened by "
@@ -180,7 +182,8 @@ public final class DockerDaemon {
 
     /** Returns the memory that all containers share. A desktop engine has only that of its virtual machine. */
     public long memoryBytes() {
-        return Objects.requireNonNullElse(call("describe itself", DockerClient::infoCmd).getMemTotal(), 0L);
+        return Objects.requireNonNullElse(
+                call("describe itself", DockerClient::infoCmd).getMemTotal(), 0L);
     }
 
     /** Returns the host on which the harness reaches the ports of containers. */
@@ -205,7 +208,9 @@ public final class DockerDaemon {
     void requireConsentToPublish(Map<String, String> environment) {
         boolean tls = "1".equals(environment.get("DOCKER_TLS_VERIFY"))
                 || environment.getOrDefault("DOCKER_HOST", "").startsWith("https:");
-        if (tls && publishesOnAllAddresses() && environment.getOrDefault(HOST_OVERRIDE, "").isEmpty()) {
+        if (tls
+                && publishesOnAllAddresses()
+                && environment.getOrDefault(HOST_OVERRIDE, "").isEmpty()) {
             throw new ClusterException("the Docker daemon is on " + host
                     + ", where a run must open ports without authentication on all addresses; if you trust that"
                     + " network, set " + HOST_OVERRIDE + "=" + host);
@@ -270,7 +275,10 @@ public final class DockerDaemon {
 
     /** Returns a request for the output of a container from now on. */
     AttachContainerCmd attach(String container) {
-        return client.attachContainerCmd(container).withStdOut(true).withStdErr(true).withFollowStream(true);
+        return client.attachContainerCmd(container)
+                .withStdOut(true)
+                .withStdErr(true)
+                .withFollowStream(true);
     }
 
     /**
@@ -281,7 +289,8 @@ public final class DockerDaemon {
         return new ProxyInputStream(source) {
             @Override
             protected void beforeRead(int bytes) {
-                Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> LOG.debug("a program's input is closed", e));
+                Thread.currentThread()
+                        .setUncaughtExceptionHandler((thread, e) -> LOG.debug("a program's input is closed", e));
             }
         };
     }

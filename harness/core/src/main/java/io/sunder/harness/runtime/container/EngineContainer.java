@@ -59,11 +59,13 @@ final class EngineContainer {
 
     /** Starts the real Toxiproxy, and waits for its API. Its image has no shell, so it ends with this container. */
     RealToxiproxy startToxiproxy(RunNetwork network, String image, InetAddress address) {
-        RunContainer proxy = network.add(new RunContainer(network.daemon(), image, network.name() + "-toxiproxy"), address);
+        RunContainer proxy =
+                network.add(new RunContainer(network.daemon(), image, network.name() + "-toxiproxy"), address);
         proxy.withExposedPorts(API_PORT)
                 .withEnv("LOG_LEVEL", "error")
                 .withCommand("-host=0.0.0.0", "-port=" + API_PORT)
-                .withCreateContainerCmdModifier(command -> container.adopt(proxy.name(), RunContainer.hostConfig(command)))
+                .withCreateContainerCmdModifier(
+                        command -> container.adopt(proxy.name(), RunContainer.hostConfig(command)))
                 .start();
         EngineAddress proxyApi = new EngineAddress(proxy.hostAddress(API_PORT), "");
         if (!awaitApi(proxyApi, READY_TIMEOUT, () -> !proxy.isRunning())) {

@@ -88,7 +88,8 @@ public final class ImageBuilder {
     public List<String> build(
             List<JvmTarget> targets, Optional<String> base, Optional<Path> toxiproxy, boolean rebuildRuntime) {
         List<String> names = new ArrayList<>();
-        String baseImage = base.map(ImageFinder.pulling(daemon, progress)::require).orElseGet(() -> java(rebuildRuntime, names::add));
+        String baseImage = base.map(ImageFinder.pulling(daemon, progress)::require)
+                .orElseGet(() -> java(rebuildRuntime, names::add));
         targets.forEach(target -> names.add(nodes(target, baseImage)));
         toxiproxy.ifPresent(program -> names.add(build(
                 Images.LOCAL_TOXIPROXY,

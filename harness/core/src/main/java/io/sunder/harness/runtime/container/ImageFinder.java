@@ -81,11 +81,13 @@ public final class ImageFinder {
         Map<Target, String> byTarget = new LinkedHashMap<>(Map.of(target, nodes));
         ImageSettings general = request.settings().forOtherTargets();
         for (Target other : request.support().additionalTargets()) {
-            byTarget.computeIfAbsent(other, any -> copiesJars ? nodes : choose(candidates(other, general, notes), clocks));
+            byTarget.computeIfAbsent(
+                    other, any -> copiesJars ? nodes : choose(candidates(other, general, notes), clocks));
         }
         Map<JvmTarget, String> directories = new LinkedHashMap<>();
-        byTarget.forEach((program, image) -> program.jvm().ifPresent(jvm ->
-                directories.put(jvm, copiesJars ? jvm.image().jars() : ImageJars.directory(daemon, jvm, image))));
+        byTarget.forEach((program, image) -> program.jvm()
+                .ifPresent(jvm -> directories.put(
+                        jvm, copiesJars ? jvm.image().jars() : ImageJars.directory(daemon, jvm, image))));
         String engine = target.jvm().isPresent()
                 ? nodes
                 : javaImages(request.settings()).get(0);
@@ -98,7 +100,8 @@ public final class ImageFinder {
         if (named.isPresent() && !(target instanceof ApacheKafka.Home)) {
             return List.of(ensurePresent(named.get(), target.family()));
         }
-        named.ifPresent(image -> notes.accept("the Kafka in " + image + " is not used, because the target is " + target));
+        named.ifPresent(
+                image -> notes.accept("the Kafka in " + image + " is not used, because the target is " + target));
         return imagesOf(target.jvm().orElseThrow(), settings);
     }
 

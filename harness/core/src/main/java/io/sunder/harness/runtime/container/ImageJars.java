@@ -35,7 +35,8 @@ final class ImageJars {
      */
     static String directory(DockerDaemon daemon, JvmTarget target, String image) {
         JvmTarget.Image known = target.image();
-        boolean isDefault = target.equals(ImageFinder.KAFKA) && known.published().equals(Optional.of(image));
+        boolean isDefault =
+                target.equals(ImageFinder.KAFKA) && known.published().equals(Optional.of(image));
         if (isDefault || image.equals(known.local())) {
             return known.jars();
         }

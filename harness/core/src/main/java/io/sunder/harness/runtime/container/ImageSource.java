@@ -67,7 +67,8 @@ record ImageSource(
         try {
             return substitutor.apply(DockerImageName.parse(image));
         } catch (RuntimeException e) {
-            throw new ClusterException("Testcontainers cannot resolve the image name '" + image + "': " + e.getMessage(), e);
+            throw new ClusterException(
+                    "Testcontainers cannot resolve the image name '" + image + "': " + e.getMessage(), e);
         }
     }
 
@@ -77,14 +78,17 @@ record ImageSource(
         String absent = "the image " + image + " is not present";
         ClusterProgress steps = progress.orElseThrow(() -> new ClusterException(absent));
         steps.step("pulling " + image);
-        Optional<String> failure = attempt(image, () -> daemon.client()
-                .pullImageCmd(name.getUnversionedPart())
-                .withTag(name.getVersionPart())
-                .exec(new PullCallback())
-                .awaitCompletion());
+        Optional<String> failure = attempt(
+                image,
+                () -> daemon.client()
+                        .pullImageCmd(name.getUnversionedPart())
+                        .withTag(name.getVersionPart())
+                        .exec(new PullCallback())
+                        .awaitCompletion());
         if (failure.isPresent() && retries.isPresent()) {
-            steps.step("retrying for up to " + TestcontainersConfiguration.getInstance().getImagePullTimeout()
-                    + " s to pull " + image + ": " + failure.get());
+            steps.step("retrying for up to "
+                    + TestcontainersConfiguration.getInstance().getImagePullTimeout() + " s to pull " + image + ": "
+                    + failure.get());
             if (attempt(image, () -> retries.get().apply(name)).isEmpty()) {
                 return image;
             }

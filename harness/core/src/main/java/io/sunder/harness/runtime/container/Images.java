@@ -19,7 +19,12 @@ import java.util.Optional;
  * @param toxiproxy the image of the real Toxiproxy; empty if the engine injects all faults
  */
 public record Images(
-        String nodes, List<Path> nodeJars, Map<Target, String> byTarget, Map<JvmTarget, String> jarDirectories, String engine, Optional<String> toxiproxy) {
+        String nodes,
+        List<Path> nodeJars,
+        Map<Target, String> byTarget,
+        Map<JvmTarget, String> jarDirectories,
+        String engine,
+        Optional<String> toxiproxy) {
     /** The official Toxiproxy image. */
     public static final String TOXIPROXY = "ghcr.io/shopify/toxiproxy:2.12.0";
 

@@ -84,9 +84,11 @@ final class JavaRuntime {
     static void requireRunsOn(DockerDaemon daemon) {
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
         if (!System.getProperty("os.name").equals("Linux")
-                || !architecture.equals(daemon.call("describe itself", DockerClient::versionCmd).getArch())) {
-            throw new ClusterException("this system's Java does not run in the engine's containers; build on an image that has"
-                    + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:17-jre)");
+                || !architecture.equals(
+                        daemon.call("describe itself", DockerClient::versionCmd).getArch())) {
+            throw new ClusterException(
+                    "this system's Java does not run in the engine's containers; build on an image that has"
+                            + " Java: sunder setup images --base IMAGE (for example eclipse-temurin:17-jre)");
         }
     }
 

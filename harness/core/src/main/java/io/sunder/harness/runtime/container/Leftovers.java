@@ -27,7 +27,11 @@ public final class Leftovers {
     private Leftovers() {}
 
     static Map<String, String> labels(String run) {
-        return Map.of(RUN, run, "io.sunder.harness.pid", Long.toString(ProcessHandle.current().pid()));
+        return Map.of(
+                RUN,
+                run,
+                "io.sunder.harness.pid",
+                Long.toString(ProcessHandle.current().pid()));
     }
 
     /** Removes the unused containers and networks of at least some age, and the volumes of runs without a network. */
@@ -35,10 +39,15 @@ public final class Leftovers {
         DockerClient docker = daemon.client();
         try {
             for (PruneType type : List.of(PruneType.CONTAINERS, PruneType.NETWORKS)) {
-                docker.pruneCmd(type).withLabelFilter(RUN).withUntilFilter(minAge.toSeconds() + "s").exec();
+                docker.pruneCmd(type)
+                        .withLabelFilter(RUN)
+                        .withUntilFilter(minAge.toSeconds() + "s")
+                        .exec();
             }
-            List<InspectVolumeResponse> volumes =
-                    docker.listVolumesCmd().withFilter("label", List.of(RUN)).exec().getVolumes();
+            List<InspectVolumeResponse> volumes = docker.listVolumesCmd()
+                    .withFilter("label", List.of(RUN))
+                    .exec()
+                    .getVolumes();
             for (InspectVolumeResponse volume : Objects.requireNonNullElse(volumes, List.<InspectVolumeResponse>of())) {
                 List<String> run = List.of(RUN + "=" + volume.getLabels().get(RUN));
                 if (docker.listNetworksCmd().withFilter("label", run).exec().isEmpty()) {

@@ -111,11 +111,13 @@ final class NodeContainer extends ClusterNode {
     @Override
     protected Optional<ExitCause> machineProblem() {
         try {
-            boolean oomKill = container.run(MEMORY_EVENTS).text().lines().anyMatch(line -> line.matches("oom_kill [1-9]\\d*"));
+            boolean oomKill =
+                    container.run(MEMORY_EVENTS).text().lines().anyMatch(line -> line.matches("oom_kill [1-9]\\d*"));
             if (oomKill && exitStatus().equals(OptionalInt.of(ContainerProcess.KILLED))) {
                 return Optional.of(ExitCause.OUT_OF_MEMORY);
             }
-            return isFull(files().directory()) || setup.disk().filter(ContainerDisk::isFull).isPresent()
+            return isFull(files().directory())
+                            || setup.disk().filter(ContainerDisk::isFull).isPresent()
                     ? Optional.of(ExitCause.DISK_FULL)
                     : Optional.empty();
         } catch (ClusterException containerIsGone) {

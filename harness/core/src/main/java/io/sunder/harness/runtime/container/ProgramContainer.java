@@ -88,8 +88,10 @@ public final class ProgramContainer {
 
     private void openTunnel() {
         BooleanSupplier settled = () -> tunnel.reaches(TUNNEL_PORT) || failure().isPresent();
-        if (!Deadline.after(TIMEOUT).await(settled, POLL_INTERVAL, "waiting for " + gateway.name()) || failure().isPresent()) {
-            throw new ClusterException(failure().orElse("the container " + gateway.name() + " does not respond at " + tunnel.entrance()));
+        if (!Deadline.after(TIMEOUT).await(settled, POLL_INTERVAL, "waiting for " + gateway.name())
+                || failure().isPresent()) {
+            throw new ClusterException(
+                    failure().orElse("the container " + gateway.name() + " does not respond at " + tunnel.entrance()));
         }
         for (TcpRelay.Upstream upstream : ports.forwarded().values()) {
             relays.add(ClusterException.wrapIo("cannot open a socket", () -> tunnel.forward(relays.size(), upstream)));
@@ -100,13 +102,15 @@ public final class ProgramContainer {
     public Optional<String> failure() {
         return tunnelProcess.exitStatus().isEmpty()
                 ? Optional.empty()
-                : Optional.of("Sunder's tunnel in the container " + gateway.name() + " has exited\n" + tunnelOutput.toString(StandardCharsets.UTF_8));
+                : Optional.of("Sunder's tunnel in the container " + gateway.name() + " has exited\n"
+                        + tunnelOutput.toString(StandardCharsets.UTF_8));
     }
 
     /** Returns the established connections of the program and the tunnel. */
     public Collection<TcpConnection> connections() {
         String table = gateway.run(NodeContainer.SOCKETS).text();
-        return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder()).values();
+        return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder())
+                .values();
     }
 
     /**
@@ -122,15 +126,19 @@ public final class ProgramContainer {
         };
         return new Started(
                 processes,
-                ContainerProcess.startFromImage(processes, image, settings, environment, ContainerProcess.Streams.appendingTo(log)),
-                ClusterException.wrapIo("cannot open a socket", () -> tunnel.publish(ports.inside(), LoopbackPorts.address(ports.outside()))));
+                ContainerProcess.startFromImage(
+                        processes, image, settings, environment, ContainerProcess.Streams.appendingTo(log)),
+                ClusterException.wrapIo(
+                        "cannot open a socket",
+                        () -> tunnel.publish(ports.inside(), LoopbackPorts.address(ports.outside()))));
     }
 
     void closeTunnel() {
         relays.forEach(TcpRelay::close);
     }
 
-    private record Started(ShellContainer container, ContainerProcess process, TcpRelay port) implements RunningProgram {
+    private record Started(ShellContainer container, ContainerProcess process, TcpRelay port)
+            implements RunningProgram {
         @Override
         public OptionalInt exitStatus() {
             return process.exitStatus();
@@ -161,8 +169,10 @@ public final class ProgramContainer {
             try (port) {
                 container.signal("KILL");
             }
-            if (!Deadline.after(TIMEOUT).await(() -> exitStatus().isPresent(), POLL_INTERVAL, "killing " + container.name())) {
-                throw new ClusterException("the program in the container " + container.name() + " did not exit on SIGKILL");
+            if (!Deadline.after(TIMEOUT)
+                    .await(() -> exitStatus().isPresent(), POLL_INTERVAL, "killing " + container.name())) {
+                throw new ClusterException(
+                        "the program in the container " + container.name() + " did not exit on SIGKILL");
             }
             process.awaitOutput();
         }

@@ -46,13 +46,16 @@ final class RunNetwork implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 Ipam.Config free = freeAddresses(daemon, name + "-probe");
-                Ipam ipam = new Ipam().withConfig(new Ipam.Config().withSubnet(free.getSubnet()).withGateway(free.getGateway()));
+                Ipam ipam = new Ipam()
+                        .withConfig(
+                                new Ipam.Config().withSubnet(free.getSubnet()).withGateway(free.getGateway()));
                 Network network = bridge(name, command -> command.withIpam(ipam));
                 var unused = network.getId(); // creates it
                 return new RunNetwork(daemon, name, network, Subnet.parse(free.getSubnet()));
             } catch (DockerException e) {
                 if (attempt == ATTEMPTS) {
-                    throw daemon.failure("create a network (if it has no addresses left, run 'docker network prune')", e);
+                    throw daemon.failure(
+                            "create a network (if it has no addresses left, run 'docker network prune')", e);
                 }
             }
         }
@@ -68,7 +71,11 @@ final class RunNetwork implements AutoCloseable {
 
     private static Ipam.Config freeAddresses(DockerDaemon daemon, String name) {
         try (Network probe = bridge(name, command -> {})) {
-            Ipam ipam = daemon.client().inspectNetworkCmd().withNetworkId(probe.getId()).exec().getIpam();
+            Ipam ipam = daemon.client()
+                    .inspectNetworkCmd()
+                    .withNetworkId(probe.getId())
+                    .exec()
+                    .getIpam();
             return ipam.getConfig().stream()
                     .filter(config -> config.getSubnet().indexOf(':') < 0)
                     .findFirst()
@@ -97,7 +104,8 @@ final class RunNetwork implements AutoCloseable {
 
     /** Gives a container that is not started yet an address in this network. */
     <T extends RunContainer> T add(T container, InetAddress address) {
-        own(container).withNetwork(network)
+        own(container)
+                .withNetwork(network)
                 .withCreateContainerCmdModifier(command -> command.withIpv4Address(address.getHostAddress()));
         return container;
     }
@@ -116,10 +124,12 @@ final class RunNetwork implements AutoCloseable {
     synchronized String volume(String role, Map<String, String> options) {
         String volume = name + "-" + role;
         if (volumes.add(volume)) {
-            daemon.call("create volume " + volume, docker -> docker.createVolumeCmd()
-                    .withName(volume)
-                    .withDriverOpts(options)
-                    .withLabels(Leftovers.labels(name)));
+            daemon.call(
+                    "create volume " + volume,
+                    docker -> docker.createVolumeCmd()
+                            .withName(volume)
+                            .withDriverOpts(options)
+                            .withLabels(Leftovers.labels(name)));
         }
         return volume;
     }
@@ -130,7 +140,8 @@ final class RunNetwork implements AutoCloseable {
         closed = true;
         try (network) {
             containers.parallelStream().forEach(RunContainer::stop);
-            volumes.forEach(volume -> daemon.callIfExists("remove volume " + volume, docker -> docker.removeVolumeCmd(volume)));
+            volumes.forEach(
+                    volume -> daemon.callIfExists("remove volume " + volume, docker -> docker.removeVolumeCmd(volume)));
         }
     }
 

@@ -40,7 +40,8 @@ final class ShellConnection {
 
     /** Attaches to the container, which must not have started yet. */
     void open(DockerDaemon daemon) {
-        daemon.open("attach to " + container, daemon.attach(container).withStdIn(DockerDaemon.input(new Input())), output);
+        daemon.open(
+                "attach to " + container, daemon.attach(container).withStdIn(DockerDaemon.input(new Input())), output);
     }
 
     /** See {@link ShellContainer#run}. */
@@ -51,13 +52,21 @@ final class ShellConnection {
         received.reset();
         scripts.add("echo %1$s; (eval %2$s) </dev/null 2>&1; echo %1$s $?\n"
                 .formatted(mark, ShellContainer.quoted(List.of(script))));
-        Supplier<Optional<MatchResult>> result = () ->
-                response.matcher(received.toString(StandardCharsets.UTF_8)).results().findFirst();
+        Supplier<Optional<MatchResult>> result = () -> response.matcher(received.toString(StandardCharsets.UTF_8))
+                .results()
+                .findFirst();
         boolean ended = Deadline.after(SCRIPT_TIMEOUT)
-                .await(() -> output.end().isDone() || result.get().isPresent(), POLL_INTERVAL, "waiting for " + container);
-        MatchResult match = result.get().orElseThrow(() -> new ClusterException("the container " + container
-                + (ended ? " is gone: it was killed, or the connection to the engine was lost" : " does not respond")));
-        return new CommandOutput(Integer.parseInt(match.group(2)), match.group(1).strip());
+                .await(
+                        () -> output.end().isDone() || result.get().isPresent(),
+                        POLL_INTERVAL,
+                        "waiting for " + container);
+        MatchResult match = result.get()
+                .orElseThrow(() -> new ClusterException("the container " + container
+                        + (ended
+                                ? " is gone: it was killed, or the connection to the engine was lost"
+                                : " does not respond")));
+        return new CommandOutput(
+                Integer.parseInt(match.group(2)), match.group(1).strip());
     }
 
     /** The scripts, with empty lines between them while there is none. */

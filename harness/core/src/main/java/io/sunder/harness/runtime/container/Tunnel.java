@@ -33,12 +33,14 @@ record Tunnel(InetSocketAddress entrance, String token) {
 
     /** Forwards the connections to one of the addresses inside, given by its index. */
     TcpRelay forward(int index, TcpRelay.Upstream upstream) throws IOException {
-        return new TcpRelay(new Listener() {
-            @Override
-            public Socket accept() throws IOException {
-                return await(Request.ACCEPT, index);
-            }
-        }, upstream);
+        return new TcpRelay(
+                new Listener() {
+                    @Override
+                    public Socket accept() throws IOException {
+                        return await(Request.ACCEPT, index);
+                    }
+                },
+                upstream);
     }
 
     /**

@@ -26,8 +26,8 @@ public final class OrphanGuard implements AutoCloseable {
     static final String SWEEP = SessionMember.HAS_PROC
             ? "for found in $(grep -lszxF \"" + MARK + "=$1\" /proc/[0-9]*/environ); do"
                     + " found=${found%/*}; kill -KILL \"${found##*/}\"; done"
-            : "export LC_ALL=C; all=$(" + SessionMember.PS + "); printf \"%s\\n\" \"$all\" | grep -aF \"" + MARK + "=$1\""
-                    + " | while read -r found _; do kill -KILL \"$found\"; done";
+            : "export LC_ALL=C; all=$(" + SessionMember.PS + "); printf \"%s\\n\" \"$all\" | grep -aF \"" + MARK
+                    + "=$1\"" + " | while read -r found _; do kill -KILL \"$found\"; done";
 
     /** Executes the command that follows it in a new session, with the same pid. Empty if no program can do that. */
     static final List<String> NEW_SESSION = newSession();
@@ -40,12 +40,12 @@ public final class OrphanGuard implements AutoCloseable {
     private OrphanGuard(String mark) throws IOException {
         this.mark = mark;
         // In its own session, the shell survives a signal to this JVM's process group.
-        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP QUIT TERM; exec \"$@\"", "sh"));
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP QUIT TERM; exec \"$@\"", "sh"));
         command.addAll(NEW_SESSION);
         command.addAll(List.of("/bin/sh", "-c", "eval \"$(cat)\"; " + SWEEP, "sunder-guard", mark));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(Redirect.DISCARD);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.DISCARD);
         // If this JVM is itself guarded, the outer guard must not kill this shell before it has finished.
         builder.environment().remove(MARK);
         this.shell = builder.start();

@@ -51,7 +51,10 @@ public final class ProcessSession implements RunningProgram {
             Process leader = ClusterException.wrapIo("cannot start the command in " + directory, builder::start);
             guard.addGroup(leader);
             ProcessSession session = new ProcessSession(leader, guard);
-            session.await("start", () -> !leader.isAlive() || session.members().stream().anyMatch(member -> member.group() == leader.pid()));
+            session.await(
+                    "start",
+                    () -> !leader.isAlive()
+                            || session.members().stream().anyMatch(member -> member.group() == leader.pid()));
             return session;
         } catch (RuntimeException e) {
             guard.close();

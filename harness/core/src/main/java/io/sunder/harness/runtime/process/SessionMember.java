@@ -33,12 +33,15 @@ record SessionMember(long pid, long group, boolean suspended) {
      */
     static List<SessionMember> of(long leader, String mark) {
         if (HAS_PROC) {
-            return ProcessHandle.allProcesses().flatMap(process -> read(process.pid(), leader).stream()).toList();
+            return ProcessHandle.allProcesses()
+                    .flatMap(process -> read(process.pid(), leader).stream())
+                    .toList();
         }
         CommandOutput table = ClusterException.wrapIo(
                 "cannot run ps", () -> CommandOutput.withoutErrors(List.of("/bin/sh", "-c", "trap '' INT; " + PS)));
         if (table.status() != 0) {
-            throw new ClusterException("cannot list processes: this system has no /proc, and ps exited with status " + table.status());
+            throw new ClusterException(
+                    "cannot list processes: this system has no /proc, and ps exited with status " + table.status());
         }
         return parse(table.text(), leader, mark);
     }
@@ -67,7 +70,9 @@ record SessionMember(long pid, long group, boolean suspended) {
                 long pid = Long.parseLong(row.group(1));
                 long parent = Long.parseLong(row.group(2));
                 long group = Long.parseLong(row.group(3));
-                if (group == leader || members.containsKey(parent) || row.group(5).contains(mark)) {
+                if (group == leader
+                        || members.containsKey(parent)
+                        || row.group(5).contains(mark)) {
                     members.put(pid, new SessionMember(pid, group, row.group(4).equalsIgnoreCase("T")));
                 }
             }

@@ -67,7 +67,8 @@ final class ContainerWorker implements WorkerHost.WorkerProcess {
 
     /** The user's variables may have secrets, so they are sent only if an application can read them. */
     private static Map<String, String> environment(WorkerTask task) {
-        Map<String, String> variables = new HashMap<>(task.applicationDirectory().isPresent() ? System.getenv() : Map.of());
+        Map<String, String> variables =
+                new HashMap<>(task.applicationDirectory().isPresent() ? System.getenv() : Map.of());
         variables.keySet().removeIf(HOST_VARIABLES.asMatchPredicate().or(WorkerTask.JVM_VARIABLES::contains));
         variables.put("XDG_CACHE_HOME", CacheDirectory.find().resolveSibling("").toString());
         return variables;
@@ -91,7 +92,9 @@ final class ContainerWorker implements WorkerHost.WorkerProcess {
                 Socket debugger = debuggers.accept();
                 debugger.setTcpNoDelay(true);
                 ContainerProcess.Streams streams = new ContainerProcess.Streams(
-                        Optional.of(debugger.getInputStream()), debugger.getOutputStream(), OutputStream.nullOutputStream());
+                        Optional.of(debugger.getInputStream()),
+                        debugger.getOutputStream(),
+                        OutputStream.nullOutputStream());
                 ContainerProcess.start(container, tunnel, Map.of(), streams);
             }
         } catch (IOException | ClusterException e) {
@@ -128,12 +131,18 @@ final class ContainerWorker implements WorkerHost.WorkerProcess {
         // Kafka's indexes are no evidence, and would travel as 10 MB of zeros each.
         container.require("cd " + ShellContainer.quoted(List.of(directory.toString()))
                 + " && find . -path '*/nodes/*' -type f -name '0*.*index*' ! -name '*.txnindex*' -delete");
-        execute("/bin/sh", "-c", "[ ! -e \"$0\" ] || mv \"$0\" \"$1\"", task.history().toString(), draft.toString());
+        execute(
+                "/bin/sh",
+                "-c",
+                "[ ! -e \"$0\" ] || mv \"$0\" \"$1\"",
+                task.history().toString(),
+                draft.toString());
         container.files().fetch(directory.toString(), directory);
         execute("rm", "-rf", directory.toString());
         if (Files.exists(draft)) {
             ClusterException.wrapIo(
-                    draft + " cannot be renamed", () -> Files.move(draft, task.history(), StandardCopyOption.ATOMIC_MOVE));
+                    draft + " cannot be renamed",
+                    () -> Files.move(draft, task.history(), StandardCopyOption.ATOMIC_MOVE));
         }
     }
 

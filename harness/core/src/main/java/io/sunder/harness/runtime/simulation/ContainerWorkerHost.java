@@ -69,20 +69,21 @@ final class ContainerWorkerHost implements WorkerHost {
         try {
             return ImageFinder.pulling(daemon, progress).require(image);
         } catch (ClusterException e) {
-            throw unusableImage(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            throw unusableImage(
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
 
     private static ClusterException unusableImage(String problem) {
-        return new ClusterException(
-                problem + "; set " + WorkerHosts.IMAGE_VARIABLE + " to another image with a JDK " + SimulatorJdk.FEATURE);
+        return new ClusterException(problem + "; set " + WorkerHosts.IMAGE_VARIABLE + " to another image with a JDK "
+                + SimulatorJdk.FEATURE);
     }
 
     @Override
     public Jvm prepare(RewriteCache cache, List<Path> classPath, ClusterProgress progress) {
         List<Path> simulator = ModuleClassPath.of("sunder-simulator");
-        List<String> command = new ArrayList<>(
-                List.of("java", "-cp", StringUtils.join(simulator, ':'), SimulatorJvm.class.getName(), FileMirror.CACHE));
+        List<String> command = new ArrayList<>(List.of(
+                "java", "-cp", StringUtils.join(simulator, ':'), SimulatorJvm.class.getName(), FileMirror.CACHE));
         classPath.forEach(jar -> command.add(jar.toString()));
         try (ShellContainer container = newContainer(progress)) {
             container.start();
@@ -109,7 +110,8 @@ final class ContainerWorkerHost implements WorkerHost {
     }
 
     private ShellContainer newContainer(ClusterProgress progress) {
-        ShellContainer container = new ShellContainer(daemon, presentImage(progress), RunContainer.newName() + "-worker");
+        ShellContainer container =
+                new ShellContainer(daemon, presentImage(progress), RunContainer.newName() + "-worker");
         container.addVolume(VOLUME, FileMirror.CACHE);
         container.withNetworkMode("none").withEnv("LC_ALL", "C.UTF-8");
         return container;

@@ -80,7 +80,8 @@ final class FileMirror {
             private long bytes;
 
             @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                    throws IOException {
                 return skipped.test(directory) ? FileVisitResult.SKIP_SUBTREE : visitFile(directory, attributes);
             }
 
@@ -91,7 +92,9 @@ final class FileMirror {
                     throw new IOException(input + " has more than 2 GiB; give the application a smaller 'directory'");
                 }
                 if (attributes.isDirectory() || attributes.isRegularFile()) {
-                    found.put(file, new State(attributes.isDirectory(), attributes.size(), attributes.lastModifiedTime()));
+                    found.put(
+                            file,
+                            new State(attributes.isDirectory(), attributes.size(), attributes.lastModifiedTime()));
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -105,7 +108,8 @@ final class FileMirror {
     }
 
     private void send(Map<Path, State> files) throws IOException {
-        Set<String> cached = new HashSet<>(container.require("ls " + CACHE).lines().toList());
+        Set<String> cached =
+                new HashSet<>(container.require("ls " + CACHE).lines().toList());
         String draft = "." + UUID.randomUUID() + ".unfinished";
         List<String> script = new ArrayList<>(List.of("cd " + CACHE));
         List<String> touch = new ArrayList<>(List.of("touch", "-c", "."));

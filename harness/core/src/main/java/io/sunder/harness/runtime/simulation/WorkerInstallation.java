@@ -167,7 +167,8 @@ public final class WorkerInstallation {
                                     .matcher(jar.getFileName().toString())
                                     .matches(),
                             new CoverageInstrumentation(target)));
-            return new NodeClassPath(rewritten.stream().map(Path::toString).toList(), jars, ProgramFiles.checksum(jars));
+            return new NodeClassPath(
+                    rewritten.stream().map(Path::toString).toList(), jars, ProgramFiles.checksum(jars));
         });
     }
 

@@ -179,7 +179,8 @@ public final class WorkerLoop {
         if (InstanceNames.number(failure.process()).isPresent()) {
             return new WorkerMessage(
                     Kind.REFUSED,
-                    failure.process() + " cannot be simulated: " + failure.getMessage() + "; use --runtime process or docker");
+                    failure.process() + " cannot be simulated: " + failure.getMessage()
+                            + "; use --runtime process or docker");
         }
         Path file = directory.resolve(SimulationRecord.STACKS);
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {

@@ -39,8 +39,9 @@ public record WorkerTask(
     /** Returns the complete command for a process that starts in the worker's private directory. */
     List<String> commandIn(String privateDirectory) {
         List<String> all = new ArrayList<>(IGNORE_TERMINAL_SIGNALS);
-        applicationDirectory().ifPresent(directory ->
-                all.addAll(List.of("/bin/sh", "-c", "exec 9<. && cd \"$0\" && exec \"$@\"", directory)));
+        applicationDirectory()
+                .ifPresent(directory ->
+                        all.addAll(List.of("/bin/sh", "-c", "exec 9<. && cd \"$0\" && exec \"$@\"", directory)));
         all.addAll(List.of(command.get(0), "-Djava.io.tmpdir=" + privateDirectory));
         all.addAll(command.subList(1, command.size()));
         return all;

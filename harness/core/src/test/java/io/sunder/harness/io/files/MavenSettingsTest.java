@@ -26,19 +26,23 @@ class MavenSettingsTest {
         String url = "<url>" + directory.resolve("remote").toUri() + "</url>";
         write("remote/" + JAR, "jar");
         write("empty.xml", "<settings/>");
-        write("maven/conf/settings.xml",
+        write(
+                "maven/conf/settings.xml",
                 "<settings><mirrors><mirror><id>m</id><mirrorOf>*</mirrorOf>" + url + "</mirror></mirrors></settings>");
-        write("profile.xml", "<settings><profiles><profile><id>company</id><repositories><repository><id>central</id>"
-                + url + "</repository></repositories></profile></profiles></settings>");
+        write(
+                "profile.xml",
+                "<settings><profiles><profile><id>company</id><repositories><repository><id>central</id>" + url
+                        + "</repository></repositories></profile></profiles></settings>");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "-B -s @/maven/conf/settings.xml -ntp",
-        "--show-version --settings=@/maven/conf/settings.xml",
-        "-s@/empty.xml -gs @/maven/conf/settings.xml",
-        "--settings @/profile.xml -P!other,company"
-    })
+    @ValueSource(
+            strings = {
+                "-B -s @/maven/conf/settings.xml -ntp",
+                "--show-version --settings=@/maven/conf/settings.xml",
+                "-s@/empty.xml -gs @/maven/conf/settings.xml",
+                "--settings @/profile.xml -P!other,company"
+            })
     void theArgumentsSelectTheRepository(String arguments) {
         assertThat(fetch(arguments, "")).containsExactly(directory.resolve("local/" + JAR));
     }
@@ -59,10 +63,14 @@ class MavenSettingsTest {
 
     private List<Path> fetch(String arguments, String path) {
         Map<String, String> environment = Map.of(
-                "MAVEN_ARGS", arguments.replace("@", directory.toString()),
-                "MAVEN_OPTS", "-server -Dmaven.repo.local=" + directory.resolve("local"),
-                "PATH", path);
-        return new MavenClassPath("3.99.0", ClusterProgress.silent(), MavenSettings.of(environment)).resolveRemoteStore();
+                "MAVEN_ARGS",
+                arguments.replace("@", directory.toString()),
+                "MAVEN_OPTS",
+                "-server -Dmaven.repo.local=" + directory.resolve("local"),
+                "PATH",
+                path);
+        return new MavenClassPath("3.99.0", ClusterProgress.silent(), MavenSettings.of(environment))
+                .resolveRemoteStore();
     }
 
     private Path write(String name, String text) throws IOException {

@@ -85,7 +85,12 @@ class CaptureMergerTest {
         };
         second.add(batch(0, 5000 + ahead, false, 4200 + ahead, 4400 + ahead));
 
-        new CaptureMerger(List.of(local, second::remove), () -> 5000, () -> 0, (event, connection, nanos, marker) -> harnessTimes.add(nanos)).poll();
+        new CaptureMerger(
+                        List.of(local, second::remove),
+                        () -> 5000,
+                        () -> 0,
+                        (event, connection, nanos, marker) -> harnessTimes.add(nanos))
+                .poll();
 
         assertThat(harnessTimes).containsExactly(4100L, 4200L, 4300L, 4400L);
     }

@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class ApplicationPartTest {
     private static List<Mismatch> validate(String launch, String port) {
-        Scenario scenario = ScenarioFile.parse("s.yaml", "{name: s, workload: {name: application, " + launch
-                + ", writes: b, guarantee: exactly-once, input: {value: '{id}', send: {url: 'http://localhost:" + port + "/a'}}}}");
+        Scenario scenario = ScenarioFile.parse(
+                "s.yaml",
+                "{name: s, workload: {name: application, " + launch
+                        + ", writes: b, guarantee: exactly-once, input: {value: '{id}', send: {url: 'http://localhost:"
+                        + port + "/a'}}}}");
         return new ApplicationPart().validate(scenario, ScenarioCapabilities.of(scenario));
     }
 

@@ -211,7 +211,9 @@ class DockerClusterIT {
     @Test
     void aCrashedBrokerIsDetectedAndCanBeRestarted() {
         var docker = running.daemon().client();
-        var kill = docker.execCreateCmd(containerOf(3)).withCmd("/bin/sh", "-c", "kill -KILL -1").exec();
+        var kill = docker.execCreateCmd(containerOf(3))
+                .withCmd("/bin/sh", "-c", "kill -KILL -1")
+                .exec();
         docker.execStartCmd(kill.getId()).start();
         await().atMost(SOON).until(() -> cluster.state(3) == NodeState.CRASHED);
         var refused = assertThrows(ClusterException.class, () -> cluster.awaitBrokerReady(3, SOON));

@@ -70,7 +70,8 @@ class ImageFinderTest {
     }
 
     private ImageFinder finder(UnaryOperator<DockerImageName> substitutor) {
-        return new ImageFinder(new ImageSource(fake.daemon(0), Optional.of(lines::add), substitutor, Optional.of(this::retry)));
+        return new ImageFinder(
+                new ImageSource(fake.daemon(0), Optional.of(lines::add), substitutor, Optional.of(this::retry)));
     }
 
     private String retry(DockerImageName name) {
@@ -121,10 +122,12 @@ class ImageFinderTest {
     void aRollbackReturnsToTheNamedImage() {
         Target kafka = Target.parse("kafka");
         present.addAll(List.of(KAFKA, "sunder/kafka:4.4.0"));
-        FaultSupport rollback = ScenarioFile.parse("x", "{name: x, faults: [{at: 1s, upgrade: {nodes: 1, to: kafka}}]}").faultSupport();
+        FaultSupport rollback = ScenarioFile.parse("x", "{name: x, faults: [{at: 1s, upgrade: {nodes: 1, to: kafka}}]}")
+                .faultSupport();
         ImageSettings settings = ImageSettings.of(Map.of("SUNDER_IMAGE_KAFKA", "sunder/kafka:4.4.0"));
 
-        Images images = finder(name -> name).find(new ImageRequest(kafka, rollback, Optional.empty(), settings), lines::add);
+        Images images =
+                finder(name -> name).find(new ImageRequest(kafka, rollback, Optional.empty(), settings), lines::add);
 
         assertThat(images.nodes(kafka)).isEqualTo("sunder/kafka:4.4.0");
     }

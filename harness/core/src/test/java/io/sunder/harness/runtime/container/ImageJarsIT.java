@@ -27,10 +27,13 @@ class ImageJarsIT {
             container.run("rm -r /opt/kafka");
             assertThat(container.run(ImageJars.SEARCH).text()).isEmpty();
 
-            for (String directory : List.of("/usr/share/java/cp-base-new", "/opt/bitnami/kafka/libs", "/usr/share/java/kafka")) {
+            for (String directory :
+                    List.of("/usr/share/java/cp-base-new", "/opt/bitnami/kafka/libs", "/usr/share/java/kafka")) {
                 container.files().put(directory, Map.of(SERVER, new byte[0]));
-                List<String> paths = container.run(ImageJars.SEARCH).text().lines().toList();
-                assertThat(ImageJars.select(new ApacheKafka.Release("4.4.0"), image, paths)).startsWith(directory);
+                List<String> paths =
+                        container.run(ImageJars.SEARCH).text().lines().toList();
+                assertThat(ImageJars.select(new ApacheKafka.Release("4.4.0"), image, paths))
+                        .startsWith(directory);
             }
         }
     }

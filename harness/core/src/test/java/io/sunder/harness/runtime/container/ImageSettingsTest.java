@@ -41,7 +41,9 @@ class ImageSettingsTest {
     }
 
     private static Optional<String> ofOtherRelease(String image) {
-        return ImageSettings.of(Map.of("SUNDER_IMAGE_KAFKA", image)).forOtherTargets().nodes(Target.parse("kafka:3.9.1"));
+        return ImageSettings.of(Map.of("SUNDER_IMAGE_KAFKA", image))
+                .forOtherTargets()
+                .nodes(Target.parse("kafka:3.9.1"));
     }
 
     @Test

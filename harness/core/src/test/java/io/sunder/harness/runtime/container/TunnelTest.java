@@ -57,7 +57,8 @@ class TunnelTest {
         open.add(tunnel.forward(0, client -> connect(link.getLocalPort())));
 
         for (int number = 1; number <= 3; number++) {
-            try (Socket program = connect(inside.getLocalPort()); Socket accepted = link.accept()) {
+            try (Socket program = connect(inside.getLocalPort());
+                    Socket accepted = link.accept()) {
                 accepted.getOutputStream().write(number);
                 assertThat(program.getInputStream().read()).isEqualTo(number);
                 program.getOutputStream().write(7);
@@ -77,15 +78,18 @@ class TunnelTest {
         assertThatThrownBy(() -> connect(outside)).isInstanceOf(ConnectException.class);
 
         listen(port);
-        assertThat(Deadline.after(Duration.ofSeconds(30)).await(() -> tunnel.reaches(outside), Duration.ofMillis(10))).isTrue();
+        assertThat(Deadline.after(Duration.ofSeconds(30)).await(() -> tunnel.reaches(outside), Duration.ofMillis(10)))
+                .isTrue();
 
         published.close();
-        assertThat(Deadline.after(Duration.ofSeconds(30)).await(() -> !tunnel.reaches(outside), Duration.ofMillis(10))).isTrue();
+        assertThat(Deadline.after(Duration.ofSeconds(30)).await(() -> !tunnel.reaches(outside), Duration.ofMillis(10)))
+                .isTrue();
     }
 
     @Test
     void aRequestNeedsTheToken() {
         assertThat(tunnel.reaches(inside.getLocalPort())).isTrue();
-        assertThat(new Tunnel(tunnel.entrance(), "guess").reaches(inside.getLocalPort())).isFalse();
+        assertThat(new Tunnel(tunnel.entrance(), "guess").reaches(inside.getLocalPort()))
+                .isFalse();
     }
 }

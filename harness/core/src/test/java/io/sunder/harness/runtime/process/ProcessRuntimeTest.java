@@ -18,7 +18,8 @@ class ProcessRuntimeTest {
 
         assertThat(ProcessRuntime.obstacle(present, table)).isEmpty();
         assertThat(ProcessRuntime.obstacle(absent, table).orElseThrow()).contains("127.0.0.0/8");
-        assertThat(ProcessRuntime.obstacle(present, directory.resolve("missing")).orElseThrow())
+        assertThat(ProcessRuntime.obstacle(present, directory.resolve("missing"))
+                        .orElseThrow())
                 .contains("missing");
     }
 }

@@ -162,7 +162,8 @@ class TargetFileClusterTest {
 
     private Duration timeUntilNeverReady(String script) {
         String yaml = "ports: {k: client}\nready: {log: serving}\ncommand: [sh, -c, '" + script + "']";
-        String summary = assertThrows(NeverReadyException.class, () -> start(spec(yaml))).summary();
+        String summary =
+                assertThrows(NeverReadyException.class, () -> start(spec(yaml))).summary();
         return Duration.ofMillis(Long.parseLong(summary.replaceFirst(".* after (\\d+) ms.*", "$1")));
     }
 
