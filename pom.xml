@@ -46,7 +46,8 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone>
+    <!-- AddressSelection objects to 127.0.0.1, which Sunder uses on purpose even if the JVM prefers IPv6. -->
+    <errorprone>-Xplugin:ErrorProne -Xep:AddressSelection:OFF -XepDisableWarningsInGeneratedCode -Xep:ReferenceEquality:ERROR -Xep:MissingCasesInEnumSwitch:ERROR</errorprone>
     <palantir.version>2.103.0</palantir.version>
     <!-- The JUnit tags to run. The default is the first tier; .ci/run and .ci/nightly select others with -Dgroups. -->
     <groups>none() | verify</groups>

@@ -97,7 +97,7 @@ public final class ConnectionTable {
         if (!hasKernelTable()) {
             return of(Set.of(ProcessHandle.current().pid())).values().stream()
                     .flatMap(List::stream)
-                    .map(own -> new TcpConnection(own.remote(), own.local()))
+                    .map(own -> new TcpConnection(/* local= */ own.remote(), /* remote= */ own.local()))
                     .toList();
         }
         Map<Long, TcpConnection> table =
