@@ -6,11 +6,12 @@ import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +25,8 @@ public final class SharedData {
     private final boolean programsInImages;
     private final boolean programsOnHost;
 
-    /** The entries that {@code setup} has created for the containers. Those in the directory are out of date. */
-    private final Set<Path> handedOver = new HashSet<>();
+    /** The entries that {@code setup} has created for the containers. Each has the state of its files at that time. */
+    private final Map<Path, Set<String>> handedOver = new ConcurrentHashMap<>();
 
     SharedData(ApplicationEnvironment environment, Optional<ApplicationNetwork> volume) {
         this.directory = environment.data();
@@ -63,7 +64,7 @@ public final class SharedData {
                     throw notShared(entry, "is created by 'setup' for programs with and without 'image'");
                 }
                 volume.orElseThrow().put(entry);
-                handedOver.add(entry);
+                handedOver.put(entry, stateOf(entry));
             }
         }
     }
@@ -78,13 +79,18 @@ public final class SharedData {
         if (volume.isEmpty()) {
             return variables;
         }
+        handedOver.forEach((entry, state) -> {
+            if (!stateOf(entry).equals(state)) {
+                throw notShared(entry, "was changed on this machine after the containers got their copy");
+            }
+        });
         volume.get().fetch(combined);
         if (!programsInImages && list(combined).isEmpty()) {
             return variables;
         }
         for (Path entry : entries()) {
             Path link = combined.resolve(entry.getFileName());
-            if (!handedOver.contains(entry)) {
+            if (!handedOver.containsKey(entry)) {
                 if (Files.exists(link)) {
                     throw notShared(entry, "was written both on this machine and in a container");
                 }
@@ -93,6 +99,16 @@ public final class SharedData {
             }
         }
         return relocated(variables, combined.toString());
+    }
+
+    private static Set<String> stateOf(Path entry) {
+        return ClusterException.wrapIo(entry + " cannot be listed", () -> {
+            try (Stream<Path> tree = Files.walk(entry)) {
+                return tree.map(Path::toFile)
+                        .map(file -> file + " " + file.length() + " " + file.lastModified())
+                        .collect(Collectors.toSet());
+            }
+        });
     }
 
     Map<String, String> forContainer(Map<String, String> variables) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
@@ -63,11 +64,20 @@ class InstanceContainerIT {
                     .filteredOn("    started 127.0.0.1:1"::equals)
                     .hasSize(2);
 
+            Path prepared = Files.createFile(environment.data().resolve("prepared"));
+            instances.data().handOver(List.of());
+            assertThat(ticks.getAsLong()).isPositive();
             Files.createFile(environment.data().resolve("ticks"));
             assertThatThrownBy(ticks::getAsLong).hasMessageContaining("both on this machine and in a container");
+            Files.writeString(prepared, "a result that the copy lacks");
+            assertThatThrownBy(ticks::getAsLong).hasMessageContaining("prepared was changed on this machine");
 
             instance.start();
             instance.pause();
+            assertThat(instances.containerFailure()).isEmpty();
+            daemon.client().listContainersCmd().withNameFilter(List.of("sunder-[0-9a-f]+-instance-1$")).exec()
+                    .forEach(container -> daemon.remove(container.getId()));
+            await(() -> instances.containerFailure().isPresent());
         }
         assertThat(daemon.client().listContainersCmd().withShowAll(true).exec())
                 .noneMatch(container -> container.getNames()[0].contains("-instance-1"));

@@ -1,7 +1,6 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.BrokerCluster;
-import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.runtime.ImageSettings;
@@ -85,10 +84,7 @@ public final class ApplicationNetwork implements AutoCloseable {
 
     /** Each image has its own user. */
     private void makeWritable(String path) {
-        CommandOutput result = withVolume.get(0).run(ShellContainer.quoted(List.of("chmod", "-R", "a+rwX", path)));
-        if (result.status() != 0) {
-            throw new ClusterException(path + " cannot be made writable: " + result.text());
-        }
+        withVolume.get(0).require(ShellContainer.quoted(List.of("chmod", "-R", "a+rwX", path)));
     }
 
     /** Replaces a directory by a copy of the volume. An attempt may fail if a program deletes a file meanwhile. */

@@ -92,7 +92,7 @@ public final class ContainerProcess {
         }
         ContainerProcess process = new ContainerProcess(
                 output,
-                () -> output.end().isDone() ? statusOf(state.get()) : OptionalInt.empty(),
+                () -> statusOf(state.get()),
                 () -> container.signal("TERM"));
         // The engine forgets the status after some minutes.
         var unused = output.end().thenRun(process::exitStatus);

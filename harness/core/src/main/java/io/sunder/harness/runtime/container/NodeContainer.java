@@ -5,8 +5,6 @@ import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.FailedLogDirs;
@@ -18,7 +16,6 @@ import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +29,6 @@ import java.util.OptionalInt;
 final class NodeContainer extends ClusterNode {
     /** Prints the container's memory events, for both versions of cgroups. */
     private static final String MEMORY_EVENTS = "cd /sys/fs/cgroup && cat memory.events memory/memory.oom_control";
-
-    static final String SOCKETS = "cat /proc/net/tcp /proc/net/tcp6";
 
     private final ContainerSetup setup;
     private final ShellContainer container;
@@ -132,8 +127,7 @@ final class NodeContainer extends ClusterNode {
 
     /** Returns the container's connections, except loopback ones. All belong to the node. */
     List<TcpConnection> connections() {
-        String table = container.run(SOCKETS).text();
-        return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder()).values().stream()
+        return container.connections().stream()
                 .filter(connection -> !connection.remote().getAddress().isLoopbackAddress())
                 .toList();
     }
@@ -155,7 +149,7 @@ final class NodeContainer extends ClusterNode {
             @Override
             public boolean isListening(InetSocketAddress address) {
                 String listener = ".*:%04X 0+:0000 0A .*".formatted(address.getPort());
-                return container.run(SOCKETS).text().lines().anyMatch(socket -> socket.matches(listener));
+                return container.sockets().stream().anyMatch(socket -> socket.matches(listener));
             }
         };
     }
@@ -188,10 +182,7 @@ final class NodeContainer extends ClusterNode {
     /** Throws {@link IOException} for any failure, because the script may have run in part. */
     private void changeFiles(String script) throws IOException {
         try {
-            CommandOutput output = container.run(script);
-            if (output.status() != 0) {
-                throw new IOException(output.text());
-            }
+            container.require(script);
         } catch (ClusterException e) {
             throw new IOException(e.getMessage(), e);
         }

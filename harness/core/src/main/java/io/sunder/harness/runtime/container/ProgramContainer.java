@@ -1,7 +1,6 @@
 package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.LoopbackPorts;
@@ -13,7 +12,6 @@ import io.sunder.harness.proxy.TcpRelay;
 import io.sunder.harness.proxy.TunnelMain;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +98,9 @@ public final class ProgramContainer {
 
     /** Returns why the program is cut off through no fault of its own, if it is. */
     public Optional<String> failure() {
+        if (processes.isGone()) {
+            return Optional.of("the container " + processes.name() + " was killed, or has lost its connection");
+        }
         return tunnelProcess.exitStatus().isEmpty()
                 ? Optional.empty()
                 : Optional.of("Sunder's tunnel in the container " + gateway.name() + " has exited\n"
@@ -108,9 +109,7 @@ public final class ProgramContainer {
 
     /** Returns the established connections of the program and the tunnel. */
     public Collection<TcpConnection> connections() {
-        String table = gateway.run(NodeContainer.SOCKETS).text();
-        return ConnectionTable.parseKernel(table.lines().toList(), ByteOrder.nativeOrder())
-                .values();
+        return gateway.connections();
     }
 
     /**
@@ -167,7 +166,9 @@ public final class ProgramContainer {
         @Override
         public void kill() {
             try (port) {
-                container.signal("KILL");
+                if (!container.isGone()) {
+ container.signal("KILL");
+}
             }
             if (!Deadline.after(TIMEOUT)
                     .await(() -> exitStatus().isPresent(), POLL_INTERVAL, "killing " + container.name())) {

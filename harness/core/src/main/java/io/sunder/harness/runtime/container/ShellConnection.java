@@ -44,6 +44,10 @@ final class ShellConnection {
                 "attach to " + container, daemon.attach(container).withStdIn(DockerDaemon.input(new Input())), output);
     }
 
+    boolean isClosed() {
+        return output.end().isDone();
+    }
+
     /** See {@link ShellContainer#run}. */
     synchronized CommandOutput run(String script) {
         // The output of an earlier script may still arrive if its caller was interrupted.

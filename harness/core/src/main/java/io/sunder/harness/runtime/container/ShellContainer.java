@@ -2,9 +2,13 @@ package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.model.HostConfig;
 import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.cluster.ConnectionTable;
+import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.io.files.ClusterException;
+import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -76,6 +80,21 @@ public final class ShellContainer extends RunContainer {
             throw new ClusterException("a command has failed in the container " + name() + ": " + output.text());
         }
         return output.text();
+    }
+
+    /** Returns whether the container has ended, or the connection that keeps it alive. */
+    boolean isGone() {
+        return shell.isClosed();
+    }
+
+    /** Returns the kernel's table of the TCP sockets in the container's network. */
+    List<String> sockets() {
+        return run("cat /proc/net/tcp /proc/net/tcp6").text().lines().toList();
+    }
+
+    /** Returns the established connections in the container's network. */
+    Collection<TcpConnection> connections() {
+        return ConnectionTable.parseKernel(sockets(), ByteOrder.nativeOrder()).values();
     }
 
     /** Returns the shell command for a program and its arguments. */
