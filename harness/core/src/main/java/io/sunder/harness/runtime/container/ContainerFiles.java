@@ -12,7 +12,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Map;
@@ -111,21 +113,27 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
         }
     }
 
-    /** Copies the contents of a container directory, given by its absolute path, over the files in a local one. */
+    /**
+     * Copies the contents of a container directory, given by its absolute path, over the files in a local one. Symbolic
+     * links that lead out of it are omitted.
+     */
     public void fetch(String directory, Path target) {
         try (InputStream in = daemon.call(
                         "copy " + directory + " out of container " + container,
                         docker -> docker.copyArchiveFromContainerCmd(container, directory));
                 TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                // The first path element is the directory itself.
-                int slash = entry.getName().indexOf('/');
-                Path file = target.resolve(entry.getName().substring(slash + 1)).normalize();
-                if (!file.startsWith(target)) {
-                    throw new IOException(entry.getName() + " is outside the directory");
-                }
+                Path file = localPath(entry.getName(), target);
                 if (entry.isDirectory()) {
                     FileUtils.forceMkdir(file.toFile()); // it may be a link to a directory
+                } else if (entry.isLink()) {
+                    Files.copy(localPath(entry.getLinkName(), target), file, StandardCopyOption.REPLACE_EXISTING);
+                } else if (entry.isSymbolicLink()) {
+                    Path link = Path.of(directory).resolve(target.relativize(file));
+                    Path referent = link.resolveSibling(entry.getLinkName()).normalize();
+                    if (referent.startsWith(directory) && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+                        Files.createSymbolicLink(file, Path.of(".").resolve(link.resolveSibling("").relativize(referent)));
+                    }
                 } else if (entry.isFile()) {
                     FileUtils.forceMkdirParent(file.toFile());
                     if ((entry.getMode() & READABLE_BY_OTHERS) == 0) {
@@ -140,6 +148,15 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
                     e,
                     "free disk space there");
         }
+    }
+
+    /** The first element of a name in the archive is the directory itself. */
+    private static Path localPath(String name, Path target) throws IOException {
+        Path file = target.resolve(name.substring(name.indexOf('/') + 1)).normalize();
+        if (!file.startsWith(target)) {
+            throw new IOException(name + " is outside the directory");
+        }
+        return file;
     }
 
     /** Writes a sparse file by skipping zero blocks. Kafka's index files have 10 MB each but are almost empty. */
