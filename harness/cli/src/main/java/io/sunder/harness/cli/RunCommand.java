@@ -18,7 +18,6 @@ import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.simulation.SimulationWorker;
 import io.sunder.harness.runtime.simulation.WorkerInstallation;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.RecordedSchedule;
@@ -160,7 +159,6 @@ final class RunCommand implements Callable<Integer> {
                     console.print("\nwatching  " + scenario + "; save it to run it again, or press Ctrl-C\n");
                 }
             } while (watched.awaitSave(stop));
-            SimulationWorker.stopIdle(); // the shutdown hook halts the JVM as soon as the command has ended
             int last = shutdown.exitCode();
             return shutdown.exitWith(watched.hasUnreportedSave() ? ExitCode.worse(last, ExitCode.UNKNOWN) : last);
         }
@@ -193,7 +191,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the scenario. The output and the exit code are produced here, before the shutdown hook may halt the JVM. */
+    /** Runs the scenario. The output and the exit code are produced here, before a signal may end the JVM. */
     private int execute(
             ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {

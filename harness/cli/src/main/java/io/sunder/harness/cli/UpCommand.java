@@ -8,6 +8,7 @@ import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.cli.up.UpListener;
+import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
@@ -17,14 +18,10 @@ import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.workloads.client.Clock;
-import java.io.File;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -123,11 +120,7 @@ final class UpCommand implements Callable<Integer> {
 
     /** Fails early, before a cluster is started, if the program does not exist. */
     private void requireExecutable(String program) {
-        Stream<String> candidates = program.contains("/")
-                ? Stream.of(program)
-                : Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                        .map(directory -> Path.of(directory, program).toString());
-        if (candidates.noneMatch(Converters::isProgram)) {
+        if (!(program.contains("/") ? Converters.isProgram(program) : CommandOutput.hasProgram(program))) {
             throw new UsageException(
                     "'" + program + "' is not an executable; to run a shell command, write: -- sh -c 'COMMAND'");
         }
