@@ -174,7 +174,7 @@ public sealed interface ApacheKafka extends JvmTarget {
     record Release(String version) implements ApacheKafka {
         private static final Pattern VERSION = Pattern.compile("[0-9][0-9A-Za-z.+_-]*");
         private static final Pattern MAJOR_MINOR = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(\\..*|-.*)?");
-        private static final Pattern CONFLUENT = Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})\\.[0-9-]+-(ccs|ce)");
+        private static final Pattern CONFLUENT = Pattern.compile("([0-9]{1,4})(\\.[0-9]+\\.[0-9]+)(-[0-9]+)?-(ccs|ce)");
 
         /** Confluent Platform 7.N contains Kafka 3.N, and 8.N contains 4.N. Their patch numbers are unrelated. */
         private static final int CONFLUENT_MAJOR_OFFSET = 4;
@@ -234,20 +234,15 @@ public sealed interface ApacheKafka extends JvmTarget {
             }
         }
 
-        /** Returns whether a server's version is this release, or Confluent's build of the same minor release. */
+        /** Returns whether a server's version is this release, or its {@link #confluentVersion}. */
         public boolean matches(String actual) {
-            return actual.equals(version)
-                    || minorReleaseInConfluent(actual)
-                            .filter(minor -> version.startsWith(minor + "."))
-                            .isPresent();
+            return actual.equals(version) || releaseOf(actual).equals(version);
         }
 
         /** Returns the error message for a node or an image whose version does not match. */
         public String describeMismatch(String actual, String subject) {
-            String fitting =
-                    minorReleaseInConfluent(actual).map(minor -> minor + ".0").orElse(actual);
             return "the target is " + this + ", but " + subject + " runs Kafka " + actual + "; use an image of "
-                    + version + ", or the target kafka:" + fitting;
+                    + version + ", or the target kafka:" + releaseOf(actual);
         }
 
         /** Returns the version of Confluent Platform with this minor release and the same patch number. */
@@ -258,12 +253,12 @@ public sealed interface ApacheKafka extends JvmTarget {
                     : version;
         }
 
-        /** Returns {@code 4.0} for {@code 8.0.2-ccs}; empty if the version is not Confluent's. */
-        private static Optional<String> minorReleaseInConfluent(String actual) {
+        /** Returns {@code 4.0.2} for {@code 8.0.2-ccs}. The patch number is kept, so two targets never share a build. */
+        private static String releaseOf(String actual) {
             Matcher parts = CONFLUENT.matcher(actual);
             return parts.matches()
-                    ? Optional.of((Integer.parseInt(parts.group(1)) - CONFLUENT_MAJOR_OFFSET) + "." + parts.group(2))
-                    : Optional.empty();
+                    ? (Integer.parseInt(parts.group(1)) - CONFLUENT_MAJOR_OFFSET) + parts.group(2)
+                    : actual;
         }
 
         private static void requireKRaft(String version) {

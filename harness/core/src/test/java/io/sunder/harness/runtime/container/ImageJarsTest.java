@@ -15,7 +15,7 @@ class ImageJarsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4.0.0, 4.0.0", "4.0.0, 8.0.0-ccs", "3.9.1, 7.9.4-ccs", "4.1.0, 8.1.0-0-ce", "8.0.0-ccs, 8.0.0-ccs"})
+    @CsvSource({"4.0.0, 4.0.0", "4.0.0, 8.0.0-ccs", "3.9.4, 7.9.4-ccs", "4.1.0, 8.1.0-0-ce", "8.0.0-ccs, 8.0.0-ccs"})
     void selectsTheDirectoryWithTheRelease(String release, String version) {
         assertThat(select(release, "/old/kafka_2.12-3.3.2.jar", "/a/b/kafka_2.13-" + version + ".jar"))
                 .isEqualTo("/a/b");
@@ -24,7 +24,7 @@ class ImageJarsTest {
     @ParameterizedTest
     @CsvSource({
         "4.1.1, 4.1.0, 4.1.0",
-        "4.4.0, 8.0.2-ccs, 4.0.0",
+        "4.0.0, 8.0.2-ccs, 4.0.2",
         "4.10.0, 8.1.0-ccs, 4.1.0",
         "4.4.0, 4.4.0-SNAPSHOT, 4.4.0-SNAPSHOT"
     })
