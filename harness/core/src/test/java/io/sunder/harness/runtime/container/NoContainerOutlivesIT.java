@@ -37,7 +37,7 @@ class NoContainerOutlivesIT {
             await().atMost(Duration.ofMinutes(1)).until(() -> !has(dead));
             Leftovers.remove(daemon, Leftovers.MIN_AGE);
             assertTrue(RunningContainers.networks(daemon).contains(dead), "a new network may be about to be used");
-            Leftovers.remove(daemon, Duration.ZERO);
+            Leftovers.remove(daemon, Duration.ofSeconds(1));
             assertFalse(RunningContainers.networks(daemon).contains(dead));
             assertTrue(has(live) && RunningContainers.networks(daemon).contains(live), "a live run is left alone");
             other.cluster().start();
