@@ -75,7 +75,10 @@ class InstanceContainerIT {
             instance.start();
             instance.pause();
             assertThat(instances.containerFailure()).isEmpty();
-            daemon.client().listContainersCmd().withNameFilter(List.of("sunder-[0-9a-f]+-instance-1$")).exec()
+            daemon.client()
+                    .listContainersCmd()
+                    .withNameFilter(List.of("sunder-[0-9a-f]+-instance-1$"))
+                    .exec()
                     .forEach(container -> daemon.remove(container.getId()));
             await(() -> instances.containerFailure().isPresent());
         }

@@ -132,7 +132,9 @@ public record ContainerFiles(DockerDaemon daemon, String container) {
                     Path link = Path.of(directory).resolve(target.relativize(file));
                     Path referent = link.resolveSibling(entry.getLinkName()).normalize();
                     if (referent.startsWith(directory) && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-                        Files.createSymbolicLink(file, Path.of(".").resolve(link.resolveSibling("").relativize(referent)));
+                        Files.createSymbolicLink(
+                                file,
+                                Path.of(".").resolve(link.resolveSibling("").relativize(referent)));
                     }
                 } else if (entry.isFile()) {
                     FileUtils.forceMkdirParent(file.toFile());

@@ -90,10 +90,8 @@ public final class ContainerProcess {
         if (!Deadline.after(START_TIMEOUT).await(started, POLL_INTERVAL, "trying to " + action)) {
             throw new ClusterException("Docker did not " + action + " within " + START_TIMEOUT.toSeconds() + " s");
         }
-        ContainerProcess process = new ContainerProcess(
-                output,
-                () -> statusOf(state.get()),
-                () -> container.signal("TERM"));
+        ContainerProcess process =
+                new ContainerProcess(output, () -> statusOf(state.get()), () -> container.signal("TERM"));
         // The engine forgets the status after some minutes.
         var unused = output.end().thenRun(process::exitStatus);
         return process;

@@ -193,7 +193,9 @@ final class ContainerSetup {
         }
         return ContainerProcess.startFromImage(
                 container,
-                recipe.flatMap(NodeRecipe::image).map(ImageFinder.withoutPulling(container.daemon())::require).orElseGet(() -> images.nodes(program)),
+                recipe.flatMap(NodeRecipe::image)
+                        .map(ImageFinder.withoutPulling(container.daemon())::require)
+                        .orElseGet(() -> images.nodes(program)),
                 create -> create.withEntrypoint(command).withUser("0:0").withWorkingDir(HOME),
                 environment,
                 streams);

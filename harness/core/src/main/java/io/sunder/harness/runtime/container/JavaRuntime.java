@@ -31,8 +31,9 @@ final class JavaRuntime {
             + "jdk.management.agent,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported,jdk.zipfs,"
             + "java.compiler,java.desktop,java.instrument,java.scripting,jdk.crypto.ec,jdk.httpserver";
 
-    private static final List<Path> TOOLS =
-            Stream.of("sh", "cat", "mv", "rm", "head", "chmod").map(JavaRuntime::tool).toList();
+    private static final List<Path> TOOLS = Stream.of("sh", "cat", "mv", "rm", "head", "chmod")
+            .map(JavaRuntime::tool)
+            .toList();
 
     /** Libraries that Kafka's native code and name resolution load at run time, so that ldd does not list them. */
     private static final List<String> DYNAMICALLY_LOADED = List.of(

@@ -167,8 +167,8 @@ public final class ProgramContainer {
         public void kill() {
             try (port) {
                 if (!container.isGone()) {
- container.signal("KILL");
-}
+                    container.signal("KILL");
+                }
             }
             if (!Deadline.after(TIMEOUT)
                     .await(() -> exitStatus().isPresent(), POLL_INTERVAL, "killing " + container.name())) {
