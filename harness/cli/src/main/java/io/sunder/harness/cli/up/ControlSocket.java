@@ -9,6 +9,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,12 +83,22 @@ public final class ControlSocket implements AutoCloseable {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> all = Files.find(directory.toRealPath(), 2, (path, file) -> file.isDirectory())) {
-            return all.filter(run -> Files.exists(run.resolve(NAME))
-                            && RunDirectory.of(run).live().isPresent())
-                    .sorted()
-                    .toList();
-        }
+        return withSubdirectories(directory.toRealPath())
+                .flatMap(ControlSocket::withSubdirectories)
+                .filter(run -> Files.exists(run.resolve(NAME)))
+                .filter(run -> RunDirectory.of(run).live().isPresent())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Unlike {@link Files#find}, this tolerates the files that a live run replaces meanwhile. */
+    private static Stream<Path> withSubdirectories(Path directory) {
+        Stream<Path> subdirectories = Stream.ofNullable(directory.toFile().list())
+                .flatMap(Stream::of)
+                .map(directory::resolve)
+                .filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+        return Stream.concat(Stream.of(directory), subdirectories);
     }
 
     /** Sends a command to a run, and waits for the reply. */
