@@ -37,7 +37,7 @@ class RuntimesAgreeIT {
     private Path folder;
 
     @ParameterizedTest(name = "{0}, {1}")
-    @CsvSource({"process, program", "auto, embedded", "docker, container"})
+    @CsvSource({"process, program", "docker, embedded", "docker, container"})
     void commonFaultsHaveTheSameResult(String runtime, String engine) throws IOException, InterruptedException {
 
         // Throughput depends on the load of the machine.
