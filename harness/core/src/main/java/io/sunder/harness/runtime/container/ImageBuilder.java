@@ -105,7 +105,9 @@ public final class ImageBuilder {
         progress.step("looking for the jars of " + target);
         List<ContextEntry> content = new ArrayList<>();
         target.jars(cache, progress).forEach(jar -> content.add(ContextEntry.file("jars/" + jar.getFileName(), jar)));
-        String steps = "USER 0:0\nCOPY jars/ " + target.image().jars() + "/";
+        String directory = target.image().jars();
+        // The base may have the jars of another release.
+        String steps = "USER 0:0\nRUN rm -rf " + directory + "\nCOPY jars/ " + directory + "/";
         Optional<Path> classes = ClassDataArchive.classList(target, cache, progress);
         if (classes.isPresent()) {
             content.add(ContextEntry.file("classes", classes.get()));

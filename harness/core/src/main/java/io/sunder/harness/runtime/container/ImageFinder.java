@@ -123,10 +123,20 @@ public final class ImageFinder {
         if (!present.isEmpty()) {
             return present;
         }
-        return List.of(target.image()
-                .published()
-                .map(published -> ensurePresent(published, target.family()))
-                .orElseGet(() -> build(target, settings)));
+        Optional<String> published = target.image().published();
+        if (published.isPresent()) {
+            try {
+                return List.of(ensurePresent(published.get(), target.family()));
+            } catch (ClusterException e) {
+                // The default image may be the base of a build, so a build cannot replace it.
+                if (target.equals(KAFKA) || source.progress().isEmpty()) {
+                    throw e;
+                }
+                String reason = String.valueOf(e.getMessage()).split("\n", 2)[0];
+                source.progress().get().step("building an image from Maven's jars, since " + reason);
+            }
+        }
+        return List.of(build(target, settings));
     }
 
     private String build(JvmTarget target, ImageSettings settings) {
