@@ -191,7 +191,8 @@ public final class Instance {
         return found.size();
     }
 
-    boolean hasConnectionFrom(SocketAddress local) {
+    /** Waits for a change in progress, because a program may connect before its launch has returned. */
+    synchronized boolean hasConnectionFrom(SocketAddress local) {
         try {
             return host.connections(processes()).stream()
                     .anyMatch(connection -> connection.local().equals(local));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.runtime.process.ProcessIdentity;
 import io.sunder.harness.runtime.process.ProcessSession;
@@ -18,9 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,5 +265,37 @@ class DeploymentTest {
             assertThat(line("ports")).matches("(\\d+) \\1");
         }
         assertThat(directory.resolve("stopped")).exists();
+    }
+
+    @Test
+    void aConnectionThatPrecedesTheEndOfTheLaunchBelongsToItsInstance() throws Exception {
+        var environment = Deployments.environment("command: x", directory, number -> 1);
+        Path log = directory.resolve("log");
+        try (var server = new ServerSocket(0)) {
+            server.setSoTimeout(30_000);
+            String command = "bash -c 'exec 3<>/dev/tcp/127.0.0.1/" + server.getLocalPort() + "; sleep 600'";
+            CompletableFuture<Void> launched = new CompletableFuture<>();
+            Supplier<RunningProgram> slowLauncher = () -> {
+                RunningProgram program = environment.host().start("instance-1", command, directory, Map.of(), log);
+                launched.join();
+                return program;
+            };
+            var points = new CrashPointLog(environment);
+            var instance = new Instance(
+                    1, Optional.empty(), log, environment, points, Optional.empty(), slowLauncher, (one, change) -> {});
+            new Thread(instance::start).start();
+            try (Socket accepted = server.accept()) {
+                var owned = new FutureTask<>(() -> instance.hasConnectionFrom(accepted.getRemoteSocketAddress()));
+                Thread relay = new Thread(owned);
+                relay.start();
+                await(() -> owned.isDone() || relay.getState() == Thread.State.BLOCKED);
+                launched.complete(null);
+
+                assertThat(owned.get()).isTrue();
+            } finally {
+                launched.complete(null);
+                instance.close();
+            }
+        }
     }
 }
