@@ -161,7 +161,8 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Console console = verbosity.open()) {
             Optional<Scenario> base = scenario.map(this::read);
-            HuntSettings settings = runtime.choice()
+            HuntSettings settings = base.map(runtime.choice()::withImagesOf)
+                    .orElseGet(runtime::choice)
                     .runtime()
                     .map(chosen -> settings(chosen, base))
                     .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));

@@ -72,6 +72,16 @@ public record ImageSettings(Optional<String> kafka, Optional<String> targetBroke
         return target.family().equals(KAFKA) ? kafka : targetBroker;
     }
 
+    /** Returns whether an image is named for the nodes of any target. */
+    public boolean namesNodes() {
+        return kafka.isPresent() || targetBroker.isPresent();
+    }
+
+    /** Returns these settings with the placeholders replaced by the version of a target, if it is a Kafka release. */
+    public ImageSettings resolvedFor(Target target) {
+        return target instanceof ApacheKafka.Release ? new ImageSettings(nodes(target), targetBroker, toxiproxy) : this;
+    }
+
     /** Returns the settings for an upgrade or a reference. A node image without a placeholder has only one target. */
     public ImageSettings forOtherTargets() {
         return new ImageSettings(

@@ -64,21 +64,22 @@ final class TestSettings {
         }
         String runtime = parameter.apply("sunder.runtime").orElse(annotation.runtime());
         RuntimeChoice choice = new RuntimeChoice(
-                Optional.of(runtime.isEmpty() ? Runtimes.byDefault(scenario) : Runtimes.named(runtime)),
+                Optional.of(runtime).filter(name -> !name.isEmpty()).map(Runtimes::named),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
                 images,
                 Optional.empty());
-        if (choice.orDefault().mayUseImages()
+        RunSettings settings = choice.settings(
+                scenario,
+                "# as run by the test " + test + ", seed " + seed + "\n" + text,
+                Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
+                READY_TIMEOUT);
+        if (settings.runtime().mayUseImages()
                 && TestSettings.class.getResource("/org/testcontainers/DockerClientFactory.class") == null) {
             throw new ExtensionConfigurationException(
                     "@SunderTest of " + test
                             + " runs in containers on this machine; add org.testcontainers:testcontainers 2 to the test dependencies");
         }
-        return choice.settings(
-                scenario,
-                "# as run by the test " + test + ", seed " + seed + "\n" + text,
-                Path.of(parameter.apply("sunder.store").orElseGet(TestSettings::store)),
-                READY_TIMEOUT);
+        return settings;
     }
 
     private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {

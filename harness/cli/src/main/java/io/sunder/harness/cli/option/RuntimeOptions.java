@@ -4,7 +4,6 @@ import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.trial.UsageException;
@@ -39,9 +38,10 @@ public final class RuntimeOptions {
     @Option(
             names = "--image",
             paramLabel = "KIND=IMAGE",
-            description = "The image for kafka, target-broker or toxiproxy, in containers; may be repeated."
-                    + " {version} stands for the Kafka release. Default: the"
-                    + " published images, or those built by 'sunder setup images'.")
+            description =
+                    "The image for kafka, target-broker or toxiproxy, in containers, which an image of the nodes implies; may be repeated."
+                            + " {version} stands for the Kafka release. Default: the"
+                            + " published images, or those built by 'sunder setup images'.")
     private List<NameValue> images = new ArrayList<>();
 
     @Option(
@@ -54,9 +54,8 @@ public final class RuntimeOptions {
     /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */
     public RuntimeChoice choice() {
         Map<String, String> named = NameValue.map(images);
-        var unused = UsageException.wrapInvalid(() -> ImageSettings.of(named, Map.of(), Map.of()));
         runtime.ifPresent(chosen -> engine.ifPresent(chosen::requireFits));
-        return new RuntimeChoice(runtime, engine, named, readyTimeout);
+        return UsageException.wrapInvalid(() -> new RuntimeChoice(runtime, engine, named, readyTimeout));
     }
 
     public ClusterRuntime orDefault() {

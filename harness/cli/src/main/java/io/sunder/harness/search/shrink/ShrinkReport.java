@@ -140,7 +140,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                     .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
         }
         for (String key : List.of("kafka", "target-broker", "toxiproxy-image")) {
-            if (settings.containsKey(key)) {
+            if (settings.containsKey(key) && runtime.mayUseImages()) {
                 command.append(
                         " --image " + HtmlTemplates.shellQuote(key.replace("-image", "") + "=" + settings.get(key)));
             }

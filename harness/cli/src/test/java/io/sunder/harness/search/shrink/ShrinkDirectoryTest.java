@@ -111,7 +111,7 @@ class ShrinkDirectoryTest {
                         Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
         assertEquals(
                 "sunder run s.yaml --runtime simulation",
-                ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation")));
+                ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation", "kafka", "my/kafka:7")));
         String runtime = Runtimes.isDefault(Runtimes.named("docker")) ? "" : " --runtime docker";
         assertEquals(
                 "sunder run s.yaml" + runtime + " --toxiproxy container --image kafka=my/kafka:7",

@@ -1,16 +1,22 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What the user has chosen for starting a cluster. Each command has its own defaults for the rest.
+ *
+ * <p>An image of the nodes says what to test. It implies containers, and any other runtime is refused with a {@link
+ * ScenarioException}, since it would test other jars.
  *
  * @param images by {@code kafka}, {@code target-broker} or {@code toxiproxy}
  */
@@ -25,6 +31,21 @@ public record RuntimeChoice(
 
     public RuntimeChoice {
         images = Map.copyOf(images);
+        if (ImageSettings.of(images, Map.of(), Map.of()).namesNodes()) {
+            runtime = runtime.or(() -> Optional.of(Runtimes.forImages()));
+            if (!runtime.orElseThrow().mayUseImages()) {
+                throw new ScenarioException(
+                        "the runtime " + runtime.orElseThrow().name(),
+                        "would not test the images " + new TreeMap<>(images) + "; omit the runtime or the images");
+            }
+        }
+    }
+
+    /** Returns this choice with the images of a scenario, except those that it names itself. */
+    public RuntimeChoice withImagesOf(Scenario scenario) {
+        Map<String, String> all = new HashMap<>(scenario.cluster().images());
+        all.putAll(images);
+        return new RuntimeChoice(runtime, engine, all, readyTimeout);
     }
 
     /** Returns this choice with a runtime. */
@@ -49,7 +70,7 @@ public record RuntimeChoice(
                 store,
                 engine.orElseGet(LinkEngine.Auto::new),
                 readyTimeout.orElse(defaultReadyTimeout),
-                runtime.orElseGet(() -> Runtimes.byDefault(scenario)),
+                withImagesOf(scenario).runtime.orElseGet(() -> Runtimes.byDefault(scenario)),
                 ImageSettings.of(images, scenario.cluster().images(), System.getenv()));
     }
 }

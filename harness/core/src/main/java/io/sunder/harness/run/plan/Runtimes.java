@@ -42,6 +42,11 @@ public final class Runtimes {
         return SIMULATION;
     }
 
+    /** Returns the runtime whose nodes come from images. */
+    static ClusterRuntime forImages() {
+        return CONTAINERS;
+    }
+
     public static List<String> names() {
         return ALL.stream().map(ClusterRuntime::name).toList();
     }

@@ -38,7 +38,7 @@ public final class ApplicationNetwork implements AutoCloseable {
     public static ApplicationNetwork of(BrokerCluster cluster, ImageSettings settings, ClusterProgress progress) {
         return cluster instanceof DockerCluster containers
                 ? new ApplicationNetwork(containers.network(), false, containers.javaImage(), progress)
-                : create(settings, progress);
+                : create(settings.resolvedFor(cluster.target()), progress);
     }
 
     /** Creates a network without a cluster. */
