@@ -3,7 +3,6 @@ package io.sunder.harness.runtime.container;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.runtime.ImageSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +19,7 @@ final class ImageJars {
                 done
             }
             found=
-            list "$KAFKA_HOME/libs" /opt/kafka/libs /usr/share/java/kafka
+            list /opt/kafka-home/libs "$KAFKA_HOME/libs" /opt/kafka/libs /usr/share/java/kafka
             [ -n "$found" ] || for top in /*; do
                 case $top in /dev | /proc | /sys) continue ;; esac
                 list "$top" "$top"/*/. "$top"/*/*/. "$top"/*/*/*/. "$top"/*/*/*/*/.
@@ -53,23 +52,21 @@ final class ImageJars {
         }
     }
 
-    /** Returns the directory of the first path that is a server jar of the release. */
+    /** Returns the directory of the first server jar. A later one may be that of the image on which a fork was built. */
     static String select(ApacheKafka.Release release, String image, List<String> paths) {
-        List<String> mismatches = new ArrayList<>();
         for (String path : paths) {
             int slash = path.lastIndexOf('/');
             Optional<String> version = ApacheKafka.serverVersion(path.substring(slash + 1));
             if (version.filter(release::matches).isPresent()) {
                 return path.substring(0, slash);
+            } else if (version.isPresent()) {
+                throw new UnsupportedImageException(release.describeMismatch(version.get(), "the image " + image)
+                        + "; in the name of an image, " + ImageSettings.VERSION + " or "
+                        + ImageSettings.CONFLUENT_VERSION + " stands for the target's release");
             }
-            version.ifPresent(other -> mismatches.add(release.describeMismatch(other, "the image " + image)));
         }
-        if (mismatches.isEmpty()) {
-            throw new UnsupportedImageException("the image " + image + " has no kafka_2.13-VERSION.jar in "
-                    + release.image().jars() + " or any other directory up to five levels deep; name an image with"
-                    + " Kafka's jars, or describe this one in a target file");
-        }
-        throw new UnsupportedImageException(mismatches.get(0) + "; in the name of an image, " + ImageSettings.VERSION
-                + " or " + ImageSettings.CONFLUENT_VERSION + " stands for the target's release");
+        throw new UnsupportedImageException("the image " + image + " has no kafka_2.13-VERSION.jar in "
+                + release.image().jars() + " or any other directory up to five levels deep; name an image with"
+                + " Kafka's jars, or describe this one in a target file");
     }
 }

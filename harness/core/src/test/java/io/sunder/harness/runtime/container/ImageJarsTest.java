@@ -17,7 +17,7 @@ class ImageJarsTest {
     @ParameterizedTest
     @CsvSource({"4.0.0, 4.0.0", "4.0.0, 8.0.0-ccs", "3.9.4, 7.9.4-ccs", "4.1.0, 8.1.0-0-ce", "8.0.0-ccs, 8.0.0-ccs"})
     void selectsTheDirectoryWithTheRelease(String release, String version) {
-        assertThat(select(release, "/old/kafka_2.12-3.3.2.jar", "/a/b/kafka_2.13-" + version + ".jar"))
+        assertThat(select(release, "/a/b/kafka_2.13-" + version + ".jar", "/old/kafka_2.12-3.3.2.jar"))
                 .isEqualTo("/a/b");
     }
 
@@ -40,5 +40,14 @@ class ImageJarsTest {
         assertThatThrownBy(() -> select("4.4.0", "/a/kafka_2.13-4.4.0-sources.jar"))
                 .isInstanceOf(UnsupportedImageException.class)
                 .hasMessageContaining("has no kafka_2.13-VERSION.jar in /opt/kafka/libs");
+    }
+
+    @Test
+    void theKafkaOfABaseImageDoesNotStandForAFork() {
+        assertThatThrownBy(() -> select(
+                        "4.4.0",
+                        "/opt/fork/libs/kafka_2.13-4.5.0-SNAPSHOT.jar",
+                        "/opt/kafka/libs/kafka_2.13-4.4.0.jar"))
+                .hasMessageContaining("mine:1 runs Kafka 4.5.0-SNAPSHOT");
     }
 }
