@@ -12,6 +12,7 @@ import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
 import io.sunder.harness.runtime.container.Images;
 import io.sunder.harness.runtime.container.UnsupportedImageException;
+import io.sunder.harness.runtime.simulation.WorkerHost;
 import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
@@ -68,7 +69,11 @@ public record Prerequisite(Grade grade, String subject, String description) {
 
     private static Prerequisite simulatorJdk() {
         try {
-            return ok("simulation", WorkerHosts.get().describe() + "; --runtime simulation can use it");
+            WorkerHost host = WorkerHosts.get();
+            return host.missingDownload()
+                    .map(what ->
+                            optional("simulation", what + " is not present; --runtime simulation tries to pull it"))
+                    .orElseGet(() -> ok("simulation", host.describe() + "; --runtime simulation can use it"));
         } catch (ClusterException e) {
             return optional("simulation", String.valueOf(e.getMessage()));
         }

@@ -21,9 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the images for a run. An image that the user names comes first. Otherwise the order of preference is a
- * published image that is present, a locally built image, and pulling the published image. The image of
- * a user's own build is built. The built-in broker and the
- * embedded link engine need only Java, and can use Kafka's image.
+ * published image that is present, a locally built image, and pulling the published image. The image of a user's own
+ * build is built. The built-in broker and the embedded link engine need only Java, and can use Kafka's image.
  */
 public final class ImageFinder {
     static final JvmTarget KAFKA = JvmTarget.parse("kafka");
@@ -55,6 +54,11 @@ public final class ImageFinder {
      */
     public String require(String image) {
         return source.require(image, "");
+    }
+
+    /** Returns whether {@link #require} needs no pull. */
+    public boolean has(String image) {
+        return source.present(image).isPresent();
     }
 
     /**
@@ -119,6 +123,10 @@ public final class ImageFinder {
 
     /** Returns the present images of a target in order of preference. If there is none, pulls or builds one. */
     private List<String> imagesOf(JvmTarget target, ImageSettings settings) {
+        if (target instanceof ApacheKafka.Release && !target.isIdentified()) {
+            // The jars of a snapshot change under its name, so an earlier image may have older code.
+            return List.of(build(target, settings));
+        }
         List<String> present = presentImagesOf(target);
         if (!present.isEmpty()) {
             return present;
@@ -142,7 +150,7 @@ public final class ImageFinder {
     private String build(JvmTarget target, ImageSettings settings) {
         String image = target.image().local();
         ClusterProgress progress =
-                source.progress().orElseThrow(() -> new ClusterException("the image " + image + " is not present"));
+                source.progress().orElseThrow(() -> new ClusterException("the image " + image + " must be built"));
         ImageBuilder builder = new ImageBuilder(daemon, CacheDirectory.find(), progress);
         String base;
         try {

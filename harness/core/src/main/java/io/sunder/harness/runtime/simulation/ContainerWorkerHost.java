@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
 
 /** Runs each worker in a container without a network. The harness rewrites the jars, and the image's JDK patches itself. */
@@ -58,6 +59,11 @@ final class ContainerWorkerHost implements WorkerHost {
         Info engine = daemon.call("describe itself", DockerClient::infoCmd);
         return WorkerTuning.parallelism(
                 Objects.requireNonNullElse(engine.getNCPU(), 1), Objects.requireNonNullElse(engine.getMemTotal(), 0L));
+    }
+
+    @Override
+    public Optional<String> missingDownload() {
+        return ImageFinder.withoutPulling(daemon).has(image) ? Optional.empty() : Optional.of("the image " + image);
     }
 
     @Override

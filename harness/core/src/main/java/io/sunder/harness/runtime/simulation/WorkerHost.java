@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Where simulation workers run. A worker sees its inputs and the run directory at the same paths as the harness. */
 public interface WorkerHost {
@@ -20,6 +21,11 @@ public interface WorkerHost {
 
     /** Returns how many workers can run at a time. */
     int parallelism();
+
+    /** Returns what the first simulation must still download. */
+    default Optional<String> missingDownload() {
+        return Optional.empty();
+    }
 
     /** Downloads the JDK if that is necessary, or throws a {@link ClusterException}. */
     default void requireJdk(ClusterProgress progress) {}

@@ -215,4 +215,13 @@ class ImageFinderTest {
         assertThat(finder.find(request, lines::add).toxiproxy()).contains(Images.TOXIPROXY);
         assertThat(pulls).isEmpty();
     }
+
+    @Test
+    void anEarlierImageOfASnapshotIsNotUsed() {
+        present.add("sunder/kafka:4.5.0-SNAPSHOT");
+        ImageRequest request = ImageRequest.of(Target.parse("kafka:4.5.0-SNAPSHOT"), ImageSettings.none());
+
+        assertThatThrownBy(() -> ImageFinder.withoutPulling(fake.daemon(0)).find(request, lines::add))
+                .hasMessage("the image sunder/kafka:4.5.0-SNAPSHOT must be built");
+    }
 }
