@@ -31,11 +31,7 @@ class InstanceContainerIT {
     @Test
     void aContainerIsPausedKilledRestartedAndStopped(@TempDir Path directory) throws IOException, InterruptedException {
         DockerDaemon daemon = DockerDaemon.connect();
-        String image = ImageFinder.withoutPulling(daemon)
-                .find(ImageRequest.of(JvmTarget.parse("kafka"), ImageSettings.of(System.getenv())), note -> {})
-                .nodes();
-        var environment = Deployments.environment(
-                Deployments.command(COMMAND) + ", image: '" + image + "'", directory, number -> 1);
+        var environment = inImage(COMMAND, directory);
         try (Deployment instances = Deployments.start(environment, (one, change) -> {})) {
             Instance instance = instances.get(1);
             LongSupplier ticks = () -> new File(
@@ -84,6 +80,28 @@ class InstanceContainerIT {
         }
         assertThat(daemon.client().listContainersCmd().withShowAll(true).exec())
                 .noneMatch(container -> container.getNames()[0].contains("-instance-1"));
+    }
+
+    @Test
+    void aWrapperScriptIgnoresSigtermAsItDoesInItsOwnContainer(@TempDir Path directory) throws InterruptedException {
+        var environment = inImage("(" + COMMAND + "); echo the wrapper ends", directory);
+        try (Deployment instances = Deployments.start(environment, (one, change) -> {})) {
+            Instance instance = instances.get(1);
+            await(() -> instance.logTail().contains("started"));
+
+            instance.terminate();
+            Thread.sleep(3_000);
+
+            assertThat(instance.state()).isEqualTo(Instance.State.STOPPING);
+        }
+    }
+
+    private static ApplicationEnvironment inImage(String command, Path directory) {
+        String image = ImageFinder.withoutPulling(DockerDaemon.connect())
+                .find(ImageRequest.of(JvmTarget.parse("kafka"), ImageSettings.of(System.getenv())), note -> {})
+                .nodes();
+        return Deployments.environment(
+                Deployments.command(command) + ", image: '" + image + "'", directory, number -> 1);
     }
 
     private static void awaitGrowth(LongSupplier length) {

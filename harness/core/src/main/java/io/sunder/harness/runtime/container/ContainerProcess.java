@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A program that runs in a {@link ShellContainer}, through which it is also killed and suspended. Thread-safe. */
+/** A program that runs in a {@link ShellContainer}, through which it also receives signals. Thread-safe. */
 public final class ContainerProcess {
     /** The exit status of a program whose container has disappeared: that of SIGKILL. */
     static final int KILLED = 137;
@@ -34,13 +34,11 @@ public final class ContainerProcess {
 
     private final ContainerOutput output;
     private final Supplier<OptionalInt> inspection;
-    private final Runnable termination;
     private volatile OptionalInt exitStatus = OptionalInt.empty();
 
-    private ContainerProcess(ContainerOutput output, Supplier<OptionalInt> inspection, Runnable termination) {
+    private ContainerProcess(ContainerOutput output, Supplier<OptionalInt> inspection) {
         this.output = output;
         this.inspection = inspection;
-        this.termination = termination;
     }
 
     /**
@@ -90,8 +88,7 @@ public final class ContainerProcess {
         if (!Deadline.after(START_TIMEOUT).await(started, POLL_INTERVAL, "trying to " + action)) {
             throw new ClusterException("Docker did not " + action + " within " + START_TIMEOUT.toSeconds() + " s");
         }
-        ContainerProcess process =
-                new ContainerProcess(output, () -> statusOf(state.get()), () -> container.signal("TERM"));
+        ContainerProcess process = new ContainerProcess(output, () -> statusOf(state.get()));
         // The engine forgets the status after some minutes.
         var unused = output.end().thenRun(process::exitStatus);
         return process;
@@ -145,11 +142,7 @@ public final class ContainerProcess {
         daemon.open(
                 action, daemon.client().waitContainerCmd(name).withCondition(WaitContainerCondition.NEXT_EXIT), exit);
         daemon.call(action, docker -> docker.startContainerCmd(name));
-        return new ContainerProcess(
-                output,
-                exit::status,
-                () -> daemon.change(
-                        "stop " + name, daemon.client().killContainerCmd(name).withSignal("TERM")));
+        return new ContainerProcess(output, exit::status);
     }
 
     private static List<String> variables(Map<String, String> environment) {
@@ -164,11 +157,6 @@ public final class ContainerProcess {
             inspection.get().ifPresent(status -> exitStatus = OptionalInt.of(status));
         }
         return exitStatus;
-    }
-
-    /** Sends SIGTERM. */
-    public void terminate() {
-        termination.run();
     }
 
     /** Waits a few seconds at most until all output of the exited program has been written. */

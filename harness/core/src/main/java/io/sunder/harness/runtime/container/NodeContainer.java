@@ -67,7 +67,7 @@ final class NodeContainer extends ClusterNode {
 
     @Override
     protected void sendTerminate() {
-        process.orElseThrow().terminate();
+        container.signal("TERM");
         // A paused process handles the signal only after it is resumed.
         thaw();
     }

@@ -11,6 +11,7 @@ import io.sunder.harness.proxy.EngineMain;
 import io.sunder.harness.proxy.TcpRelay;
 import io.sunder.harness.proxy.TunnelMain;
 import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The place of one instance or service in an image, across its restarts. One container holds its address and a {@link
@@ -33,6 +36,20 @@ public final class ProgramContainer {
     private static final int TUNNEL_PORT = 19_474;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    /** Prints the id, the mask of caught signals and the command line of the process that the engine has started. */
+    private static final String MAIN_PROCESS = """
+            for each in /proc/[0-9]*; do
+                parent=
+                while read -r key value; do
+                    case $key in PPid:) parent=$value ;; SigCgt:) caught=$value ;; esac
+                done <"$each/status"
+                [ "$each" = /proc/1 ] || [ "$parent" != 0 ] || { echo "${each#/proc/} $caught" && cat "$each/cmdline"; }
+            done 2>/dev/null""";
+
+    private static final Pattern PROCESS = Pattern.compile("(\\d+) (\\p{XDigit}+)\n([^\0]*)");
+    private static final Pattern SHELL = Pattern.compile("(.*/)?(a|ba|da|k|z)?sh");
+    private static final int SIGTERM_BIT = 14;
 
     /**
      * How a program is connected to this machine.
@@ -148,9 +165,18 @@ public final class ProgramContainer {
             return Set.of();
         }
 
+        /**
+         * As process 1 of its own container, a shell without a trap would ignore the signal. Here it would exit, and the
+         * engine would kill the program that it has started, which would then seem to have stopped gracefully.
+         */
         @Override
         public void terminate() {
-            process.terminate();
+            Matcher main = PROCESS.matcher(container.run(MAIN_PROCESS).text());
+            if (main.lookingAt()
+                    && (new BigInteger(main.group(2), 16).testBit(SIGTERM_BIT)
+                            || !SHELL.matcher(main.group(3)).matches())) {
+                container.run("kill -TERM " + main.group(1));
+            }
         }
 
         @Override
