@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
@@ -34,6 +35,7 @@ final class ApplicationEnd {
     private final RunContext run;
     private final ResultReader reader;
     private final Optional<InputSender> sender;
+    private final IntSupplier suspensions;
     private final InstanceRecovery instances;
     private final Duration stallTimeout;
     private long largestProgress;
@@ -52,7 +54,9 @@ final class ApplicationEnd {
         boolean test(List<Listing> listings) throws ListingException, InterruptedException;
     }
 
-    ApplicationEnd(RunningApplication running, ResultReader reader, Optional<InputSender> sender) {
+    ApplicationEnd(
+            RunningApplication running, ResultReader reader, Optional<InputSender> sender, IntSupplier suspensions) {
+        this.suspensions = suspensions;
         this.running = running;
         this.run = running.run();
         this.reader = reader;
@@ -75,14 +79,15 @@ final class ApplicationEnd {
         running.activity().forgetFetchOffsets();
         Duration limit = stallTimeout.multipliedBy(MAX_STALL_TIMEOUTS);
         Duration deadline = running.now().plus(limit);
-        ResultWait results = new ResultWait(settle());
+        ResultWait results = new ResultWait(settle(), suspensions);
         while (true) {
             Optional<String> obstacle = notRecovered();
             Backlog backlog = backlog();
             if (obstacle.isEmpty() && backlog.state().compareTo(State.ONE_BEHIND) <= 0) {
+                Duration listedAt = running.now();
                 Outcome outcome = list(CatchUp.reached(backlog.offsets()));
-                Optional<Duration> waited = results.end(
-                        running.now(), outcome.listings, isComplete(outcome, complete), commitment(backlog));
+                Optional<Duration> waited =
+                        results.end(listedAt, outcome.listings, isComplete(outcome, complete), commitment(backlog));
                 if (waited.isPresent() && interference().isEmpty()) {
                     return new Outcome(
                             reached(backlog, OptionalLong.of(waited.get().toMillis())),
@@ -91,7 +96,7 @@ final class ApplicationEnd {
                 }
                 advanced = running.now();
             } else {
-                results = new ResultWait(settle());
+                results = new ResultWait(settle(), suspensions);
             }
             String state = obstacle.orElse(describe(backlog.remaining()));
             if (hasStalled(backlog) && interference().isEmpty()) {

@@ -90,7 +90,8 @@ final class ApplicationPhase {
     void finish() throws InterruptedException {
         try {
             requireKnownWriters();
-            Outcome outcome = new ApplicationEnd(running, reader, sender).await(expected::areIn);
+            Outcome outcome =
+                    new ApplicationEnd(running, reader, sender, active.journal()::suspensions).await(expected::areIn);
             expected.ofAllInput(outcome.listings().orElse(List.of())).forEach((output, results) -> {
                 if (!output.isOnePerInput()) {
                     record(ResultSet.EXPECTED, output, results);

@@ -75,7 +75,7 @@ final class FaultFreeRun {
             new ApplicationStart(running, reader).start();
             running.deployment().supervise();
             write(input, running);
-            Outcome outcome = new ApplicationEnd(running, reader, Optional.empty()).await(listings -> false);
+            Outcome outcome = new ApplicationEnd(running, reader, Optional.empty(), () -> 0).await(listings -> false);
             if (outcome.catchUp().problem().isPresent()) {
                 throw failure(outcome.catchUp().problem().get() + "\n" + running.logTail());
             }

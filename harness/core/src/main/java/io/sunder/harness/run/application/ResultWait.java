@@ -2,6 +2,7 @@ package io.sunder.harness.run.application;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** Decides when the results of an application that has consumed all of its input are final. */
 final class ResultWait {
@@ -15,6 +16,8 @@ final class ResultWait {
     private static final int COMPLETE_DIVISOR = 5;
 
     private final Optional<Duration> settle;
+    private final IntSupplier suspensions;
+    private int knownSuspensions;
     private Optional<?> last = Optional.empty();
     private Optional<Duration> changed = Optional.empty();
     private Optional<Duration> completed = Optional.empty();
@@ -27,18 +30,28 @@ final class ResultWait {
         NONE
     }
 
-    /** Takes the scenario's {@code settle}. */
-    ResultWait(Optional<Duration> settle) {
+    /** Takes the scenario's {@code settle}, and how often the harness has been suspended. */
+    ResultWait(Optional<Duration> settle, IntSupplier suspensions) {
+        this.suspensions = suspensions;
         this.settle = settle;
     }
 
     /**
      * Takes the next listing. If it is the last, returns for how long missing results have been awaited.
      *
+     * @param now when the listing began
      * @param listed empty if the results could not be listed
      * @param complete whether every expected result is present
      */
     Optional<Duration> end(Duration now, Optional<?> listed, boolean complete, Commitment commitment) {
+        int suspended = suspensions.getAsInt();
+        if (suspended != knownSuspensions) {
+            // The application's links run in the harness, so it could write no results meanwhile.
+            knownSuspensions = suspended;
+            changed = Optional.empty();
+            completed = Optional.empty();
+            return Optional.empty();
+        }
         if (changed.isEmpty() || !last.equals(listed)) {
             last = listed;
             changed = Optional.of(now);

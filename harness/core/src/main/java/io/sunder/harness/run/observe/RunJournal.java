@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
@@ -43,6 +44,7 @@ public final class RunJournal implements AutoCloseable {
     private final HistoryRecorder recorder;
     private final ObservedIncarnations incarnations = new ObservedIncarnations();
     private final Set<String> losses = new HashSet<>();
+    private final AtomicInteger suspensions = new AtomicInteger();
     private boolean closed;
     private volatile Optional<RunException> aborted = Optional.empty();
 
@@ -174,8 +176,14 @@ public final class RunJournal implements AutoCloseable {
 
     /** Records that the harness was suspended. */
     public void suspended(SuspensionDetector.Gap gap) {
+        suspensions.incrementAndGet();
         recorder.record(gap.event());
         console.note(elapsed(), gap.describe());
+    }
+
+    /** Returns how often the harness has been suspended. */
+    public int suspensions() {
+        return suspensions.get();
     }
 
     /** Records why the run is incomplete, which makes the verdict unknown at best. */

@@ -1,10 +1,13 @@
 package io.sunder.harness.run.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.sunder.harness.run.application.ResultWait.Commitment;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,7 +19,7 @@ class ResultWaitTest {
     }
 
     private static int end(Optional<Duration> settle, Commitment commitment, IntUnaryOperator count) {
-        ResultWait wait = new ResultWait(settle);
+        ResultWait wait = new ResultWait(settle, () -> 0);
         return IntStream.range(0, 1_000)
                 .filter(second -> wait.end(
                                 Duration.ofSeconds(second),
@@ -55,5 +58,22 @@ class ResultWaitTest {
     void missingResultsAreAwaitedUntilNothingChanges() {
         assertEquals(25, end(true, second -> second < 10 ? 0 : 1));
         assertEquals(75, end(false, second -> 1));
+    }
+
+    @Test
+    void theTimeOfASuspendedHarnessDoesNotMakeResultsFinal() {
+        for (boolean complete : new boolean[] {false, true}) {
+            AtomicInteger suspensions = new AtomicInteger();
+            ResultWait wait = new ResultWait(Optional.of(Duration.ofSeconds(15)), suspensions::get);
+            IntPredicate endsAt =
+                    second -> wait.end(Duration.ofSeconds(second), Optional.of(1), complete, Commitment.COMMITTED)
+                            .isPresent();
+            assertFalse(endsAt.test(0));
+
+            suspensions.incrementAndGet();
+
+            assertEquals(
+                    116, IntStream.range(100, 200).filter(endsAt).findFirst().orElseThrow());
+        }
     }
 }
