@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the cycles of all modules small enough to read. */
+/** Keeps the cycles of all modules small enough to read, and their use of libraries fit for shading. */
 @Tag("ci")
 class StructureTest {
     private static final int MAX_CLASSES_IN_CYCLE = 12;
@@ -36,6 +37,22 @@ class StructureTest {
         assertThat(cycles(StructureTest::topLevel))
                 .isNotEmpty()
                 .allSatisfy(cycle -> assertThat(cycle).hasSizeLessThanOrEqualTo(MAX_CLASSES_IN_CYCLE));
+    }
+
+    /** {@code sunder-junit} relocates our other libraries, but uses the user's Testcontainers. */
+    @Test
+    void noRelocatedTypeIsExchangedWithTestcontainers() {
+        String notRelocated = "(java|org\\.testcontainers|com\\.github\\.dockerjava)\\..*|[a-z]+";
+        assertThat(CLASSES.stream()
+                        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                        .map(access -> access.getTarget())
+                        .filter(target ->
+                                target.getOwner().getName().matches("(org.testcontainers|com.github.dockerjava).*")))
+                .isNotEmpty()
+                .allSatisfy(target -> assertThat(Stream.concat(
+                                target.getRawParameterTypes().stream(), Stream.of(target.getRawReturnType())))
+                        .as(target.getFullName())
+                        .allMatch(type -> type.getBaseComponentType().getName().matches(notRelocated)));
     }
 
     /** Returns the groups of units that all depend on each other, directly or not. */

@@ -1,23 +1,24 @@
 package io.sunder.harness.runtime.container;
 
+import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.PullResponseItem;
 import com.github.dockerjava.api.model.ResponseItem;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.exception.ExceptionUtils;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.testcontainers.images.RemoteDockerImage;
-import org.testcontainers.images.TimeLimitedLoggedPullImageResultCallback;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 import org.testcontainers.utility.TestcontainersConfiguration;
@@ -33,8 +34,6 @@ record ImageSource(
         Optional<ClusterProgress> progress,
         UnaryOperator<DockerImageName> substitutor,
         Optional<Function<DockerImageName, String>> retries) {
-    private static final Logger LOG = LoggerFactory.getLogger(ImageSource.class);
-
     static ImageSource of(DockerDaemon daemon, Optional<ClusterProgress> progress) {
         return new ImageSource(
                 daemon,
@@ -84,7 +83,7 @@ record ImageSource(
                         .pullImageCmd(name.getUnversionedPart())
                         .withTag(name.getVersionPart())
                         .exec(new PullCallback())
-                        .awaitCompletion());
+                        .await());
         if (failure.isPresent() && retries.isPresent()) {
             steps.step("retrying for up to "
                     + TestcontainersConfiguration.getInstance().getImagePullTimeout() + " s to pull " + image + ": "
@@ -119,21 +118,38 @@ record ImageSource(
         return daemon.hasImage(image) ? Optional.empty() : Optional.of(StringUtils.normalizeSpace(reason));
     }
 
-    /** The superclass loses an error that no status precedes, as Podman sends it. */
-    private static final class PullCallback extends TimeLimitedLoggedPullImageResultCallback {
-        PullCallback() {
-            super(LOG);
-        }
+    /**
+     * Waits for a pull while the engine reports progress. The callback of Testcontainers takes a logger, which
+     * {@code sunder-junit} relocates, and it loses an error that no status precedes, as Podman sends it.
+     */
+    private static final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
+        private final Semaphore activity = new Semaphore(0);
+        private volatile boolean ended;
 
         @Override
         public void onNext(PullResponseItem item) {
+            activity.release();
             if (item.isErrorIndicated()) {
                 onError(new ClusterException(Optional.ofNullable(item.getErrorDetail())
                         .map(ResponseItem.ErrorDetail::getMessage)
                         .orElseGet(() -> String.valueOf(item.getRawValues().get("error")))));
-            } else {
-                super.onNext(item);
             }
+        }
+
+        @Override
+        public void close() throws IOException {
+            super.close();
+            ended = true;
+            activity.release();
+        }
+
+        Object await() throws InterruptedException {
+            long pauseSeconds = TestcontainersConfiguration.getInstance().getImagePullPauseTimeout();
+            boolean advancing = true;
+            while (!ended && advancing) {
+                advancing = activity.tryAcquire(pauseSeconds, TimeUnit.SECONDS);
+            }
+            return awaitCompletion(0, TimeUnit.SECONDS); // ends the request, and throws its error
         }
     }
 }
