@@ -59,14 +59,17 @@ public final class DockerDaemon {
     private final String version;
     private final String host;
     private final String bindAddress;
+    private final boolean tls;
     private final long lowSpaceBytes;
 
     /**
      * Wraps a connected client. Errors mention the daemon's disk if it has less than {@code lowSpaceBytes} free.
      *
      * @param host the host of mapped ports, according to Testcontainers
+     * @param tls whether the connection to the daemon is protected
      */
-    DockerDaemon(DockerClient client, String version, String host, long lowSpaceBytes) {
+    DockerDaemon(DockerClient client, String version, String host, boolean tls, long lowSpaceBytes) {
+        this.tls = tls;
         this.client = client;
         this.version = version;
         this.lowSpaceBytes = lowSpaceBytes;
@@ -90,7 +93,9 @@ public final class DockerDaemon {
         }
         Version version = client.versionCmd().exec();
         requireApi(String.valueOf(version.getApiVersion()), String.valueOf(version.getVersion()));
-        return new DockerDaemon(client, describe(version), factory.dockerHostIpAddress(), LOW_SPACE_BYTES);
+        boolean tls = transport.getSslConfig() != null
+                || "https".equals(transport.getDockerHost().getScheme());
+        return new DockerDaemon(client, describe(version), factory.dockerHostIpAddress(), tls, LOW_SPACE_BYTES);
     }
 
     private static TransportConfig locate(DockerClientFactory factory) {
@@ -206,8 +211,6 @@ public final class DockerDaemon {
      * user has named it. A daemon without TLS already grants more to anyone who can reach it.
      */
     void requireConsentToPublish(Map<String, String> environment) {
-        boolean tls = "1".equals(environment.get("DOCKER_TLS_VERIFY"))
-                || environment.getOrDefault("DOCKER_HOST", "").startsWith("https:");
         if (tls
                 && publishesOnAllAddresses()
                 && environment.getOrDefault(HOST_OVERRIDE, "").isEmpty()) {

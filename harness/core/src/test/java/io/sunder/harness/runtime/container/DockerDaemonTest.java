@@ -31,19 +31,18 @@ class DockerDaemonTest {
             """)
     void publishesPortsNoMoreWidelyThanNecessary(String host, String info, String bound) throws IOException {
         try (FakeDaemon fake = engine(info)) {
-            assertEquals(bound, fake.daemon(host, 0).bindAddress());
+            assertEquals(bound, fake.daemon(host, false, 0).bindAddress());
         }
     }
 
     @Test
     void aProtectedRemoteHostNeedsConsent() throws IOException {
         try (FakeDaemon fake = engine("{}")) {
-            Map<String, String> tls = Map.of("DOCKER_TLS_VERIFY", "1");
-            fake.daemon("localhost", 0).requireConsentToPublish(tls);
-            DockerDaemon remote = fake.daemon("build-7", 0);
-            remote.requireConsentToPublish(Map.of());
-            remote.requireConsentToPublish(Map.of("DOCKER_TLS_VERIFY", "1", DockerDaemon.HOST_OVERRIDE, "build-7"));
-            var refused = assertThrows(ClusterException.class, () -> remote.requireConsentToPublish(tls));
+            fake.daemon("localhost", true, 0).requireConsentToPublish(Map.of());
+            fake.daemon("build-7", false, 0).requireConsentToPublish(Map.of());
+            DockerDaemon remote = fake.daemon("build-7", true, 0);
+            remote.requireConsentToPublish(Map.of(DockerDaemon.HOST_OVERRIDE, "build-7"));
+            var refused = assertThrows(ClusterException.class, () -> remote.requireConsentToPublish(Map.of()));
             assertTrue(refused.getMessage().endsWith("set TESTCONTAINERS_HOST_OVERRIDE=build-7"), refused.getMessage());
         }
     }
