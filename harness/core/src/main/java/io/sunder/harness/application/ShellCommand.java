@@ -2,6 +2,7 @@ package io.sunder.harness.application;
 
 import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.runtime.process.OrphanGuard;
+import io.sunder.harness.runtime.process.UserProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public record ShellCommand(
     private Outcome run(List<String> input, BooleanSupplier stopRequested, UnaryOperator<String> realPaths)
             throws InterruptedException {
         try (OrphanGuard guard = OrphanGuard.start()) {
-            ProcessBuilder builder = new ProcessBuilder(guard.guarded(
+            ProcessBuilder builder = UserProgram.builder(guard.guarded(
                             Stream.concat(SHELL.stream(), Stream.of(command)).toList()))
                     .directory(environment.application().directory().toFile())
                     .redirectInput(Files.write(file(".in"), input).toFile())

@@ -55,7 +55,14 @@ final class InstalledSunder {
         for (String directory : LIBRARIES) {
             File[] jars = home.resolve(directory).toFile().listFiles((parent, name) -> name.endsWith(".jar"));
             if (jars != null && Stream.of(jars).anyMatch(jar -> jar.getName().startsWith("sunder-core-"))) {
-                return Stream.of(jars).sorted().map(jar -> url(jar.toPath())).toArray(URL[]::new);
+                Stream<File> additional = Stream.of(System.getenv()
+                                .getOrDefault("SUNDER_CLASSPATH", "")
+                                .split(File.pathSeparator, -1))
+                        .filter(entry -> !entry.isEmpty())
+                        .map(File::new);
+                return Stream.concat(Stream.of(jars).sorted(), additional)
+                        .map(jar -> url(jar.toPath()))
+                        .toArray(URL[]::new);
             }
         }
         throw new ExtensionConfigurationException("a simulation needs an installation of Sunder, but there is none in "

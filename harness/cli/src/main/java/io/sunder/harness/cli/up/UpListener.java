@@ -14,6 +14,7 @@ import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.runtime.process.OrphanGuard;
+import io.sunder.harness.runtime.process.UserProgram;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.ClientDefaults;
@@ -140,7 +141,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 prompt = Optional.of(openPrompt(live, commands));
             } else {
                 console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
-                ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+                ProcessBuilder builder = UserProgram.builder(command).inheritIO();
                 Map<String, String> environment = builder.environment();
                 environment.putAll(access.environment());
                 clientConfig.ifPresent(file -> environment.put("SUNDER_CLIENT_CONFIG", file.toString()));

@@ -42,7 +42,7 @@ public final class ProcessSession implements RunningProgram {
             throw new ClusterException("an application's command needs a session of its own; install setsid or perl");
         }
         OrphanGuard guard = OrphanGuard.start();
-        ProcessBuilder builder = new ProcessBuilder(guard.guarded(List.of("/bin/sh", "-c", command)))
+        ProcessBuilder builder = UserProgram.builder(guard.guarded(List.of("/bin/sh", "-c", command)))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()));
