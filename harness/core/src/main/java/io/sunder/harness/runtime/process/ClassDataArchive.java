@@ -8,6 +8,7 @@ import io.sunder.harness.broker.NodeLayout.ControllerAddress;
 import io.sunder.harness.broker.NodeLayout.NodeListener;
 import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.cluster.LoopbackPorts;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
@@ -16,7 +17,6 @@ import io.sunder.harness.runtime.process.NodeCommand.NodeProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +146,7 @@ public final class ClassDataArchive {
      * archive. The server is both broker and controller, so it loads the classes of both roles.
      */
     private void train(JvmTarget target, NodeFiles files, Path archive) {
-        int[] ports = freePorts();
+        int[] ports = {LoopbackPorts.next(), LoopbackPorts.next()};
         String client = "127.0.0.1:" + ports[1];
         Node node = Node.controller(Node.FIRST_CONTROLLER);
         NodeLayout layout = new NodeLayout(
@@ -191,16 +191,6 @@ public final class ClassDataArchive {
         if (!responded || !server.isAlive()) {
             throw new ClusterException(
                     "the training server for the class data archive did not start; " + files.logTail());
-        }
-    }
-
-    /** Returns two currently free ports. If another process takes one first, no archive is created. */
-    private static int[] freePorts() {
-        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new int[] {first.getLocalPort(), second.getLocalPort()};
-        } catch (IOException e) {
-            throw new ClusterException("no free port on 127.0.0.1: " + e, e);
         }
     }
 
