@@ -88,7 +88,8 @@ public final class DockerDaemon {
         } catch (RuntimeException e) {
             throw new ClusterException(
                     "Testcontainers cannot be initialized: " + e.getMessage()
-                            + "; Sunder does not need Ryuk, so TESTCONTAINERS_RYUK_DISABLED=true may help",
+                            + "; Sunder needs none of its images: TESTCONTAINERS_RYUK_DISABLED=true avoids Ryuk, and "
+                            + HOST_OVERRIDE + "=HOST avoids the search for the host from inside a container",
                     e);
         }
         Version version = client.versionCmd().exec();
