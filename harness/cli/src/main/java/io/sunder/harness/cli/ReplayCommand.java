@@ -19,6 +19,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.crash.CrashSweep;
 import io.sunder.harness.search.trial.Reproduction;
@@ -119,6 +120,11 @@ final class ReplayCommand implements Callable<Integer> {
         }
         if (times == 1) {
             SimulatedRun.expectFew();
+        }
+        ImageSettings named = ImageSettings.of(options.runtime.choice().images(), Map.of(), Map.of());
+        if (!targets.isEmpty() && !named.equals(named.forOtherTargets())) {
+            throw new UsageException("with --target, the image of the nodes needs " + ImageSettings.VERSION
+                    + " in its name; to replay on one image, omit --target");
         }
         SavedRun saved = options.open();
         if (!targets.isEmpty()) {

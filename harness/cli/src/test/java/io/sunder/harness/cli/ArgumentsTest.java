@@ -98,6 +98,8 @@ class ArgumentsTest {
             explain slice ../../histories/examples/lost-write.jsonl --anomaly lost-write -o /nowhere/x.jsonl | there is no directory /nowhere
             explain slice x.jsonl --anomaly lost-write:0 | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
+            replay nothing --target kafka --image kafka=fixed:2 | to replay on one image, omit --target
+            run --runtime simulation --image kafka=fixed:2 | would not test the images {kafka=fixed:2}
             replay nothing --times 0              | --times must be at least 1, not 0
             shrink nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             shrink nothing --times 0              | --times must be at least 1, not 0

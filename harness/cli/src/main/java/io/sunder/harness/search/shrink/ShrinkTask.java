@@ -54,8 +54,9 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     /** Returns this task in simulation, unless its scenario or this machine rules that out. */
     public Optional<ShrinkTask> inSimulation(ClusterProgress progress) {
-        ShrinkTask simulated = new ShrinkTask(run.on(Runtimes.forExactReplay()), anomaly, exact, times, jobs);
+        ShrinkTask simulated;
         try {
+            simulated = new ShrinkTask(run.on(Runtimes.forExactReplay()), anomaly, exact, times, jobs);
             Validation.require(
                     simulated.run.trial(simulated.original(), run.directory()).settings());
         } catch (ScenarioException | UsageException e) {

@@ -114,8 +114,16 @@ public record SavedRun(
         return with(RuntimeChoice.NONE.on(runtime));
     }
 
-    /** Returns this run, to be repeated as it was run, except for what the user has chosen. */
+    /**
+     * Returns this run, to be repeated as it was run, except for what the user has chosen.
+     *
+     * @throws ScenarioException if the run tested an image that the chosen runtime would not use
+     */
     public SavedRun with(RuntimeChoice choice) {
+        if (!choice.runtime().orElseGet(this::runtime).mayUseImages() && ScheduleFile.hasNamedNodeImage(schedule)) {
+            throw new ScenarioException(
+                    directory.toString(), "tested a named image, which only containers can run; omit --runtime");
+        }
         Map<String, String> settings = ScheduleFile.overridden(schedule.run(), choice);
         return new SavedRun(
                 directory,

@@ -10,6 +10,8 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -136,5 +138,20 @@ class SavedRunTest {
     private String message(String run) {
         return String.valueOf(assertThrows(ScenarioException.class, () -> SavedRun.open(run, store))
                 .getMessage());
+    }
+
+    @Test
+    void aRunOfANamedImageIsRepeatedOnlyInContainers() throws IOException {
+        Files.writeString(first.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker, kafka: 'fork:1'"));
+        Files.writeString(second.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker"));
+        SavedRun fork = SavedRun.open(
+                first.toString(), store, new TrustPolicy(TrustPolicy.strict().seal(), true, notice -> {}));
+        ClusterRuntime simulation = Runtimes.forExactReplay();
+
+        assertEquals(fork, fork.on(fork.runtime()));
+        assertThrows(ScenarioException.class, () -> fork.on(simulation));
+        assertEquals(
+                simulation,
+                SavedRun.open(second.toString(), store).on(simulation).runtime());
     }
 }

@@ -36,7 +36,8 @@ public record RuntimeChoice(
             if (!runtime.orElseThrow().mayUseImages()) {
                 throw new ScenarioException(
                         "the runtime " + runtime.orElseThrow().name(),
-                        "would not test the images " + new TreeMap<>(images) + "; omit the runtime or the images");
+                        "would not test the images " + new TreeMap<>(images)
+                                + "; omit one of them. To say only where this machine gets an image, use a variable such as SUNDER_IMAGE_KAFKA");
             }
         }
     }

@@ -166,6 +166,14 @@ public final class ScheduleFile {
         return entries;
     }
 
+    /** Returns whether the nodes of a recorded run came from a named image, other than that of this environment. */
+    public static boolean hasNamedNodeImage(RecordedSchedule schedule) {
+        ImageSettings used = images(schedule.run(), schedule.concrete(), System.getenv());
+        ImageSettings usual = ImageSettings.of(System.getenv());
+        return runtime(schedule.run()).mayUseImages()
+                && !(used.kafka().equals(usual.kafka()) && used.targetBroker().equals(usual.targetBroker()));
+    }
+
     /** Returns the privileges of any replay of a recorded run. */
     public static List<Privilege> privileges(RecordedSchedule schedule) {
         return Privileges.of(
