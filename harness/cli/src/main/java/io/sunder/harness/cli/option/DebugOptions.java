@@ -53,6 +53,7 @@ public final class DebugOptions {
     /** Says how to attach, if the simulation will wait for a debugger. */
     public void announce(Console console) {
         debuggerPort.ifPresent(
-                port -> console.result("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port));
+                port -> console.result("debugger  the simulation will wait for one: jdb -attach 127.0.0.1:" + port
+                        + "\n          use the jdb of a JDK 25; a worker in a container has one"));
     }
 }
