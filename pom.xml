@@ -186,6 +186,11 @@
         <version>8.5.19</version>
       </dependency>
       <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>2.2.2</version>
+      </dependency>
+      <dependency>
         <groupId>us.bpsm</groupId>
         <artifactId>edn-java</artifactId>
         <version>0.7.1</version>

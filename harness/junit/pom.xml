@@ -260,6 +260,10 @@
                   <shadedPattern>io.sunder.shaded.it.unimi.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>org.HdrHistogram.</pattern>
+                  <shadedPattern>io.sunder.shaded.org.HdrHistogram.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.snakeyaml.</pattern>
                   <shadedPattern>io.sunder.shaded.org.snakeyaml.</shadedPattern>
                 </relocation>

@@ -2,6 +2,7 @@ package io.sunder.harness;
 
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
@@ -50,7 +51,8 @@ public final class ReportFile {
         if (Files.exists(history) && !Files.isRegularFile(history)) {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
         }
-        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).claiming(claim));
+        ReportPreparation preparation = new ReportPreparation();
+        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).claiming(claim), preparation);
         BrokerLogs logs = brokerLogs.isEmpty()
                 ? BrokerLogs.NONE
                 : BrokerLogs.read(
@@ -67,7 +69,9 @@ public final class ReportFile {
             }
             Path directory = report.toAbsolutePath().resolveSibling("");
             AtomicFile.write(
-                    report, RunReport.of(checked, history, runOf(history).map(RunDirectory::path), logs, directory));
+                    report,
+                    RunReport.of(
+                            checked, preparation, history, runOf(history).map(RunDirectory::path), logs, directory));
             return report.toRealPath();
         });
     }

@@ -12,6 +12,7 @@ import io.sunder.harness.run.phase.RunListener;
 import io.sunder.harness.run.phase.TestBed;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.run.plan.JvmSizing;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.scenario.Scenario;
@@ -97,6 +98,7 @@ public final class ReusableCluster implements AutoCloseable {
     public boolean supports(Scenario scenario) {
         FaultSupport provided = settings.scenario().faultSupport();
         return scenario.cluster().equals(settings.scenario().cluster())
+                && new JvmSizing(scenario).nodeOptions().equals(new JvmSizing(settings.scenario()).nodeOptions())
                 && Stream.of(scenario, settings.scenario())
                         .allMatch(one -> one.workload().application().isEmpty())
                 && provided.additionalTargets().isEmpty()

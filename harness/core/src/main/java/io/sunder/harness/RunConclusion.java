@@ -3,6 +3,7 @@ package io.sunder.harness;
 import io.sunder.harness.cluster.evidence.NodeData;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -15,6 +16,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -33,6 +35,7 @@ final class RunConclusion {
     private final Console console;
     private final Scenario written;
     private final boolean keepData;
+    private final ReportPreparation preparation = new ReportPreparation();
 
     /**
      * Creates the conclusion of a run.
@@ -49,6 +52,18 @@ final class RunConclusion {
         this.keepData = keepData;
     }
 
+    /** Checks the history, and prepares the report if there will be one. */
+    CheckedHistory check() {
+        console.progress("checking the history");
+        return followUp() == FollowUp.NONE
+                ? HistoryCheck.examine(directory.history())
+                : HistoryCheck.examine(HistorySource.of(directory.history()), preparation);
+    }
+
+    private FollowUp followUp() {
+        return settings.runtime().runsInWorker() ? settings.simulation().followUp() : FollowUp.REPORT;
+    }
+
     RunResult conclude(CheckedHistory checked) {
         return conclude(checked, result -> {});
     }
@@ -63,8 +78,7 @@ final class RunConclusion {
         long durationMs = checked.history().times().lastTime() / 1_000_000;
         run.saveEvidence(
                 "the duration", () -> RunDirectory.write(directory.timing(), "{\"duration-ms\":" + durationMs + "}\n"));
-        FollowUp followUp =
-                settings.runtime().runsInWorker() ? settings.simulation().followUp() : FollowUp.REPORT;
+        FollowUp followUp = followUp();
         if (followUp != FollowUp.NONE) {
             condense(checked.verdict().findings()); // signatures need the dumps
         }
@@ -87,7 +101,13 @@ final class RunConclusion {
                 "the HTML report",
                 () -> AtomicFile.write(
                         directory.report(),
-                        RunReport.of(checked, result.violations(), directory.history(), Optional.of(path), path)));
+                        RunReport.of(
+                                checked,
+                                preparation,
+                                result.violations(),
+                                directory.history(),
+                                Optional.of(path),
+                                path)));
     }
 
     void condense(List<Findings> findings) {

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Executes a {@link ScenarioRun} in a new directory, and then diagnoses and reports its verdict. */
+/** Executes a {@link ScenarioRun} in a new directory, and then checks, diagnoses and reports it. */
 public final class ScenarioRunner {
     /** The settings before the random faults were drawn. */
     private final RunSettings written;
@@ -79,15 +79,17 @@ public final class ScenarioRunner {
         console.print("run       " + directory.path());
         listener.created(directory);
         saveScenario(directory);
+        RunConclusion conclusion = conclusion(directory);
         CheckedHistory checked;
         try {
-            checked = run(directory).execute(listener);
+            run(directory).execute(listener);
+            checked = conclusion.check();
         } catch (RuntimeException e) {
-            RunResult salvaged = conclusion(directory).salvage(e);
+            RunResult salvaged = conclusion.salvage(e);
             onVerdict.accept(salvaged);
             return salvaged;
         }
-        return conclusion(directory).conclude(checked, onVerdict);
+        return conclusion.conclude(checked, onVerdict);
     }
 
     /** Lets clients of the user take part in the run. */
@@ -100,11 +102,11 @@ public final class ScenarioRunner {
     CheckedHistory recordAndCheck(RunDirectory directory) throws InterruptedException {
         saveScenario(directory);
         try {
-            return run(directory).execute(new ScheduleEnd(settings.scenario()));
+            run(directory).execute(new ScheduleEnd(settings.scenario()));
         } catch (RuntimeException e) {
             conclusion(directory).salvage(e);
-            return HistoryCheck.examine(directory.history());
         }
+        return HistoryCheck.examine(directory.history());
     }
 
     private void saveScenario(RunDirectory directory) {

@@ -40,6 +40,8 @@ import io.sunder.histories.check.finding.DumpCoverage;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.finding.UsedSettings;
+import io.sunder.histories.check.impact.LatencyLimits;
+import io.sunder.histories.check.impact.PartitionImpacts;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.SendWindows;
@@ -130,8 +132,8 @@ final class Checkers {
             entry("the writes of your clients", ExternalWrites::check, DURABILITY, NO_DUPLICATES),
             entry("missing evidence", UnknownReasons::check, Guarantee.values()),
             entry("nodes and metadata", ClusterHealth::check, REPLICATION, AVAILABILITY),
-            entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING),
-            entry("replication invariants", InvariantCheck::check, REPLICATION));
+            entry("the latency of sends", LatencyLimits::check, AVAILABILITY),
+            entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING));
 
     /** The key of the transactions' result, which follows the names of all partitions. */
     private static final String TRANSACTIONS = String.valueOf(Character.MAX_VALUE);
@@ -204,7 +206,9 @@ final class Checkers {
         RunEvidence run = new RunEvidence(
                 history, trace, CheckResult.merge(partitions.values()).limited(maxExamples));
         Report report = new Report(history, maxExamples, filter);
+        InvariantCheck invariants = new InvariantCheck(history, trace);
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
+        entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
         reports.add(report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
         boolean application =
@@ -284,6 +288,7 @@ final class Checkers {
                                 .orElse(sends)),
                 CleanedRecords.count(history, number),
                 lastReadNanos,
-                DumpCoverage.of(index.name(), index.replicas().dumpedLogs())));
+                DumpCoverage.of(index.name(), index.replicas().dumpedLogs()),
+                PartitionImpacts.of(history, number)));
     }
 }

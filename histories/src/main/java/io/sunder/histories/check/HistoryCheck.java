@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.impact.ImpactTable;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -13,6 +14,7 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Verdict;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,6 +54,12 @@ public final class HistoryCheck {
         public CheckedHistory {
             matches = List.copyOf(matches);
         }
+    }
+
+    /** Needs the entries of the trace that the check is about to read; see {@link TraceFile#readLater}. */
+    public interface TraceFollower {
+        /** Called once. The provisional verdict lacks the findings about the trace, the nodes and an application. */
+        void follow(Verdict provisional, HistoryIndex history, TraceFile trace);
     }
 
     private static final int MAX_LISTED = 10;
@@ -93,7 +102,7 @@ public final class HistoryCheck {
 
     /** Checks an already indexed history and collects the findings that match a filter. */
     public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> filter) {
-        return examined(HistorySource.of(file), history, Optional.of(filter));
+        return examined(HistorySource.of(file), history, Optional.of(filter), Optional.empty());
     }
 
     /** Checks a history as {@link #check(Path)} does, and also returns its index. */
@@ -103,13 +112,29 @@ public final class HistoryCheck {
 
     /** Checks a history as {@link #check(HistorySource)} does, and also returns its index. */
     public static CheckedHistory examine(HistorySource source) {
-        return examined(source, HistoryIndex.of(source), Optional.empty());
+        return examined(source, HistoryIndex.of(source), Optional.empty(), Optional.empty());
+    }
+
+    /** Like {@link #examine(HistorySource)}, and lets a follower share the read of the trace. */
+    public static CheckedHistory examine(HistorySource source, TraceFollower follower) {
+        return examined(source, HistoryIndex.of(source), Optional.empty(), Optional.of(follower));
     }
 
     private static CheckedHistory examined(
-            HistorySource source, HistoryIndex history, Optional<Predicate<Finding>> filter) {
+            HistorySource source,
+            HistoryIndex history,
+            Optional<Predicate<Finding>> filter,
+            Optional<TraceFollower> follower) {
         Checkers checkers = new Checkers(history, TraceFile.of(source), Findings.DEFAULT_EXAMPLES, filter);
-        Verdict verdict = verdict(source, history, checkers);
+        SortedMap<String, CheckResult> partitions = checkers.checkPartitions(partition -> true, true);
+        follower.ifPresent(early -> early.follow(
+                verdict(
+                        source.name(),
+                        history,
+                        CheckResult.merge(partitions.values()).limited(Findings.DEFAULT_EXAMPLES)),
+                history,
+                checkers.trace()));
+        Verdict verdict = verdict(source.name(), history, checkers.checkRun(partitions));
         return new CheckedHistory(verdict, history, checkers.trace(), checkers.matches(), checkers.locations());
     }
 
@@ -128,6 +153,9 @@ public final class HistoryCheck {
                     .cleanedRecords()
                     .ifPresent(count -> cleanedRecords.merge(HeaderTopic.nameOf(partition.name()), count, Long::sum));
         }
+        List<FaultImpact> impacts = ImpactTable.of(history, result.partitions());
+        List<String> warnings = warnings(history);
+        ImpactTable.shortfall(history, impacts).ifPresent(warnings::add);
         return new Verdict(
                 table.outcome(),
                 table.guarantees().with(result.settings()),
@@ -141,9 +169,10 @@ public final class HistoryCheck {
                 table.breaches(),
                 table.unknown(),
                 history.faults().all().stream().map(RecordedFault::summary).toList(),
+                impacts,
                 availability,
                 history.unavailableLimitMs(),
-                warnings(history),
+                warnings,
                 history.header().flatMap(HistoryHeader::provenance),
                 cleanedRecords,
                 result.clients(),

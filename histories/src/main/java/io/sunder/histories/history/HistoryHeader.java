@@ -4,6 +4,7 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -166,6 +167,12 @@ public record HistoryHeader(
         expectations.unavailableLimitMs().ifPresent(limit -> expect.put("unavailable-limit-ms", limit));
         expectations.progress().stallMs().ifPresent(limit -> expect.put("max-stall-ms", limit));
         expectations.progress().unavailableMs().ifPresent(limit -> expect.put("max-unavailable-ms", limit));
+        expectations
+                .progress()
+                .sendMs()
+                .forEach((percentile, limit) ->
+                        expect.withObjectProperty("max-send-ms").put(percentile.json(), limit));
+        expectations.load().ifPresent(load -> expect.set("load", StrictJson.MAPPER.valueToTree(load)));
         if (!expectations.finalRead()) {
             expect.put("final-read", false);
         }
@@ -244,8 +251,20 @@ public record HistoryHeader(
                 StrictJson.field(expect, "final-read", Boolean.class).orElse(true),
                 StrictJson.field(expect, "sends", Boolean.class).orElse(true),
                 StrictJson.field(node, "slice", ObjectNode.class).isEmpty(),
-                new ProgressLimits(limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms")),
-                StrictJson.field(expect, "allow-lost-evidence", Boolean.class).orElse(false));
+                new ProgressLimits(
+                        limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms"), sendLimits(expect)),
+                StrictJson.field(expect, "allow-lost-evidence", Boolean.class).orElse(false),
+                StrictJson.field(expect, "load", Load.class));
+    }
+
+    private static Map<Percentile, Long> sendLimits(JsonNode expect) {
+        Map<Percentile, Long> limits = new EnumMap<>(Percentile.class);
+        ObjectNode all = StrictJson.object(expect, "max-send-ms");
+        for (String name : all.propertyNames()) {
+            Percentile percentile = StrictJson.read(all.stringNode(name), "each key of max-send-ms", Percentile.class);
+            limit(all, name).ifPresent(ms -> limits.put(percentile, ms));
+        }
+        return limits;
     }
 
     private static OptionalLong limit(JsonNode expect, String name) {
@@ -288,6 +307,14 @@ public record HistoryHeader(
     }
 
     /**
+     * The load that a run has requested.
+     *
+     * @param rate the sends per second
+     * @param openLoop false if the producers wait at a limit of sends in flight
+     */
+    public record Load(@StrictJson.Minimum(1) long rate, boolean openLoop) {}
+
+    /**
      * The requirements for a valid verdict. They are part of the header, so that checking the file alone gives the same
      * verdict as the run.
      *
@@ -299,6 +326,7 @@ public record HistoryHeader(
      * @param complete whether all operations are present; a slice omits most, and any of them could explain an anomaly
      * @param progress the limits on stalls and unavailability
      * @param allowLostEvidence whether the verdict can be valid although a check lost its evidence during the run
+     * @param load the load with which the offered one is compared
      */
     public record Expectations(
             long minAcknowledged,
@@ -307,7 +335,8 @@ public record HistoryHeader(
             boolean sends,
             boolean complete,
             ProgressLimits progress,
-            boolean allowLostEvidence) {
+            boolean allowLostEvidence,
+            Optional<Load> load) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
@@ -316,7 +345,15 @@ public record HistoryHeader(
 
         /** Creates expectations for a history in which all operations are recorded. */
         public Expectations(long minAcknowledged, OptionalLong unavailableLimitMs, boolean finalRead) {
-            this(minAcknowledged, unavailableLimitMs, finalRead, true, true, ProgressLimits.NONE, false);
+            this(
+                    minAcknowledged,
+                    unavailableLimitMs,
+                    finalRead,
+                    true,
+                    true,
+                    ProgressLimits.NONE,
+                    false,
+                    Optional.empty());
         }
 
         /** Creates expectations for a history in which all operations are recorded and a final read is required. */
@@ -327,12 +364,26 @@ public record HistoryHeader(
         /** Returns a copy with other limits on stalls and unavailability. */
         public Expectations with(ProgressLimits limits) {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, allowLostEvidence);
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, allowLostEvidence, load);
         }
 
         /** Returns a copy that does or does not allow a check to lose its evidence. */
         public Expectations allowingLostEvidence(boolean allowed) {
-            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, allowed);
+            return new Expectations(
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, allowed, load);
+        }
+
+        /** Returns a copy with the load that was requested. */
+        public Expectations requesting(Optional<Load> requested) {
+            return new Expectations(
+                    minAcknowledged,
+                    unavailableLimitMs,
+                    finalRead,
+                    sends,
+                    complete,
+                    progress,
+                    allowLostEvidence,
+                    requested);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

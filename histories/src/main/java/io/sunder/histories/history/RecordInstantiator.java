@@ -11,12 +11,18 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.bean.PropertyValueBuffer;
 import tools.jackson.databind.deser.std.StdValueInstantiator;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.bean.BeanAsArraySerializer;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
  * Creates records for {@link StrictJson}, and applies its rules for missing fields and minimums. It calls {@link
@@ -34,7 +40,9 @@ final class RecordInstantiator extends StdValueInstantiator {
 
     /** Returns a module that makes a mapper use this class. */
     static JacksonModule module() {
-        return new SimpleModule("records").setDeserializerModifier(new Installer());
+        return new SimpleModule("records")
+                .setDeserializerModifier(new Installer())
+                .setSerializerModifier(new RowWriter());
     }
 
     @Override
@@ -89,6 +97,26 @@ final class RecordInstantiator extends StdValueInstantiator {
                 builder.setValueInstantiator(new RecordInstantiator(standard, constructor));
             }
             return builder;
+        }
+
+        @Override
+        public ValueDeserializer<?> modifyDeserializer(
+                DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> standard) {
+            return bean.getBeanClass().isAnnotationPresent(StrictJson.Row.class)
+                    ? new RowDeserializer(standard)
+                    : standard;
+        }
+    }
+
+    private static final class RowWriter extends ValueSerializerModifier {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public ValueSerializer<?> modifySerializer(
+                SerializationConfig config, BeanDescription.Supplier bean, ValueSerializer<?> standard) {
+            return bean.getBeanClass().isAnnotationPresent(StrictJson.Row.class)
+                    ? BeanAsArraySerializer.construct((BeanSerializerBase) standard)
+                    : standard;
         }
     }
 }

@@ -41,6 +41,13 @@ public final class StrictJson {
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
     public @interface OmittedIfEmpty {}
 
+    /**
+     * Marks a record that occurs so often that it is written as the array of its components. It must have only its canonical
+     * constructor. An object is read as well.
+     */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Row {}
+
     /** The lowest number that a reader accepts for a component, or for each of its elements. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Minimum {

@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.StrictJson;
 import java.util.List;
 
 /** The messages of the Fetch API, as sent by consumers, followers, and readers of the metadata log. */
@@ -23,6 +24,20 @@ public final class FetchApi {
             int maxBytes,
             List<Position> partitions)
             implements MessageBody.RequestBody {
+        public Request {
+            partitions = FetchPositions.of(partitions);
+        }
+
+        /** Returns {@link #partitions} as a list that finds a partition quickly. */
+        public FetchPositions positions() {
+            return (FetchPositions) partitions;
+        }
+
+        @Override
+        public boolean concerns(String partition) {
+            return positions().find(partition).isPresent();
+        }
+
         @Override
         public String api() {
             return "Fetch";
@@ -35,6 +50,7 @@ public final class FetchApi {
      * @param fetchOffset for a follower, its log end offset
      * @param lastFetchedEpoch the leader epoch of the record before {@code fetchOffset}
      */
+    @StrictJson.Row
     public record Position(
             String partition,
             long fetchOffset,
@@ -65,6 +81,7 @@ public final class FetchApi {
      * @param bytes the size of the records, including an incomplete last batch
      * @param batches the complete batches; the first can start before the fetch offset
      */
+    @StrictJson.Row
     public record Result(
             String partition,
             String error,
@@ -82,5 +99,6 @@ public final class FetchApi {
             implements MessageBody.Part {}
 
     /** An aborted transaction that a {@code read_committed} consumer must skip. */
+    @StrictJson.Row
     public record Aborted(long producerId, long firstOffset) {}
 }

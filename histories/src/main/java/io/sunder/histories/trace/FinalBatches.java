@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.event.ObserverEvent;
@@ -21,7 +20,7 @@ public record FinalBatches(
         @JsonProperty("start") long startOffset,
         @JsonProperty("end") long endOffset,
         @JsonProperty(defaultValue = "{}") ContractOverrides contract,
-        @JsonFormat(shape = JsonFormat.Shape.ARRAY) List<TracedBatch> batches)
+        List<TracedBatch> batches)
         implements ObserverEvent.External {
     /** The {@code f} of the observer's event. */
     public static final String F = "external-batches";

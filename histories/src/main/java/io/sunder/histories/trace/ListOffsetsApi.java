@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.StrictJson;
 import java.util.List;
 
 /** The messages of the ListOffsets API. */
@@ -27,6 +28,7 @@ public final class ListOffsetsApi {
     }
 
     /** The query for one partition. */
+    @StrictJson.Row
     public record Query(String partition, long timestamp, int currentLeaderEpoch) implements MessageBody.Part {}
 
     /** A ListOffsets response. */
@@ -38,5 +40,6 @@ public final class ListOffsetsApi {
     }
 
     /** The result for one partition. */
+    @StrictJson.Row
     public record Result(String partition, String error, long offset, int leaderEpoch) implements MessageBody.Part {}
 }

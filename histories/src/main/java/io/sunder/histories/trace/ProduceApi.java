@@ -1,5 +1,6 @@
 package io.sunder.histories.trace;
 
+import io.sunder.histories.history.StrictJson;
 import java.util.List;
 
 /** The messages of the Produce API. */
@@ -20,6 +21,7 @@ public final class ProduceApi {
     }
 
     /** The batches for one partition. */
+    @StrictJson.Row
     public record Records(String partition, List<TracedBatch> batches) implements MessageBody.Part {}
 
     /** A Produce response. */
@@ -31,6 +33,7 @@ public final class ProduceApi {
     }
 
     /** The result for one partition. The request gives the number of records from {@code baseOffset} on. */
+    @StrictJson.Row
     public record Result(String partition, String error, long baseOffset, long logStartOffset)
             implements MessageBody.Part {}
 }

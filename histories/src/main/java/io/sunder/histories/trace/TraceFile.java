@@ -8,8 +8,12 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,6 +39,7 @@ public final class TraceFile {
 
     private final Optional<Path> path;
     private Supplier<Optional<String>> verification;
+    private final List<SharedRead> waiting = new ArrayList<>();
 
     private TraceFile(Optional<Path> path) {
         this(path, Optional::empty);
@@ -99,6 +104,43 @@ public final class TraceFile {
 
     /** Passes each entry to the consumer, in order and without keeping it in memory, and returns the summary. */
     public TraceSummary read(Consumer<? super TraceEntry> consumer) {
+        return readLater(consumer).get();
+    }
+
+    /**
+     * Passes the entries to a consumer during the next read by anyone, so that the file is parsed once for all of them.
+     *
+     * @return reads the file unless that has happened, and then returns or throws what {@link #read} would have
+     */
+    public synchronized Supplier<TraceSummary> readLater(Consumer<? super TraceEntry> consumer) {
+        SharedRead read = new SharedRead(consumer);
+        waiting.add(read);
+        return () -> complete(read);
+    }
+
+    private synchronized TraceSummary complete(SharedRead read) {
+
+        List<SharedRead> all = waiting.contains(read) ? List.copyOf(waiting) : List.of();
+        waiting.removeAll(all);
+        try {
+            if (!all.isEmpty()) {
+                TraceSummary summary = parse(entry -> all.forEach(each -> each.accept(entry)));
+                all.forEach(each -> each.summary.complete(summary));
+            }
+        } catch (RuntimeException e) {
+            all.forEach(each -> each.summary.completeExceptionally(e));
+        } finally {
+            // After an error, such as a lack of memory, the other readers must not wait forever.
+            all.forEach(each -> each.summary.cancel(false));
+        }
+        try {
+            return read.summary.join();
+        } catch (CompletionException e) {
+            throw (RuntimeException) Objects.requireNonNull(e.getCause());
+        }
+    }
+
+    private TraceSummary parse(Consumer<TraceEntry> consumer) {
         if (path.isEmpty()) {
             return MISSING;
         }
@@ -107,6 +149,26 @@ public final class TraceFile {
         }
         TraceReader reader = new TraceReader(path.get(), Optional.of(consumer));
         return reader.read().orElseGet(reader::interrupted);
+    }
+
+    /** One consumer's part in a read. Its failure ends only that part. */
+    private static final class SharedRead {
+        private final Consumer<? super TraceEntry> consumer;
+        private final CompletableFuture<TraceSummary> summary = new CompletableFuture<>();
+
+        SharedRead(Consumer<? super TraceEntry> consumer) {
+            this.consumer = consumer;
+        }
+
+        void accept(TraceEntry entry) {
+            try {
+                if (!summary.isDone()) {
+                    consumer.accept(entry);
+                }
+            } catch (RuntimeException e) {
+                summary.completeExceptionally(e);
+            }
+        }
     }
 
     /** Returns the summary. This decompresses the file, but does not parse its entries. */

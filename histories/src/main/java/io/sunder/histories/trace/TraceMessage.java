@@ -82,6 +82,24 @@ public record TraceMessage(
                 newBody);
     }
 
+    /** Returns a copy with other sequence numbers for itself and for its request. */
+    public TraceMessage numbered(long newSequence, long newRequest) {
+        return new TraceMessage(
+                newSequence,
+                timeNanos,
+                eventsBefore,
+                from,
+                to,
+                connection,
+                clientId,
+                version,
+                newRequest,
+                bytes,
+                handling,
+                folded,
+                body);
+    }
+
     /** Returns whether a sender or receiver is a client. The instances of an application are clients. */
     public static boolean isClient(String name) {
         return name.equals(CLIENT) || InstanceNames.number(name).isPresent();

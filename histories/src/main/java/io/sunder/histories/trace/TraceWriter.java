@@ -19,6 +19,7 @@ public final class TraceWriter implements Closeable {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final CRC32C checksum = new CRC32C();
+    private final FetchIncrements increments = new FetchIncrements();
     private final JsonGenerator json;
     private final SequenceWriter lines;
 
@@ -39,7 +40,7 @@ public final class TraceWriter implements Closeable {
     }
 
     public void write(TraceEntry entry) throws IOException {
-        line(entry);
+        line(increments.encode(entry));
     }
 
     /** Writes the last line. */

@@ -1,6 +1,7 @@
 package io.sunder.histories.trace;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.sunder.histories.history.StrictJson;
 
 /**
  * The header of a record batch.
@@ -12,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  *     Produce and Fetch unless the broker rewrites the batch (compression, log append time, compaction)
  * @param records the number of records, which compaction can reduce
  */
+@StrictJson.Row
 public record TracedBatch(
         long baseOffset,
         long lastOffset,

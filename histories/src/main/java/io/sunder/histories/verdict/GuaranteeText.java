@@ -72,7 +72,7 @@ public final class GuaranteeText {
                     REORDERED_RESULT,
                     APPLICATION_STALL -> Extent.describeResults(found.kind(), count);
             case NODE_EXIT -> String.join(", ", found.byPartition().keySet()) + " exited" + times;
-            case NO_PROGRESS, UNAVAILABLE ->
+            case NO_PROGRESS, UNAVAILABLE, SLOW_SENDS ->
                 found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");
             default -> found.kind().description() + (count == 1 ? "" : " (" + times.strip() + ")");
         };

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
  *     invalid verdict
  * @param faults the faults of the run, in order of injection
+ * @param impacts what the time without faults and each fault have cost; empty if the history has no sends with times
  * @param availability the unavailability of each partition with attempted sends, by partition name
  * @param unavailableLimitMs the length in milliseconds above which a partition's unavailability window is listed
  * @param warnings caveats about the history, for example an incomplete last line
@@ -59,6 +60,7 @@ public record Verdict(
         List<Findings> breaches,
         List<UnknownReason> unknown,
         List<FaultSummary> faults,
+        List<FaultImpact> impacts,
         Map<String, Availability> availability,
         long unavailableLimitMs,
         List<String> warnings,
@@ -200,6 +202,7 @@ public record Verdict(
         breaches = List.copyOf(breaches);
         unknown = List.copyOf(unknown);
         faults = List.copyOf(faults);
+        impacts = List.copyOf(impacts);
         availability = Collections.unmodifiableMap(new LinkedHashMap<>(availability));
         warnings = List.copyOf(warnings);
         riskySettings = List.copyOf(riskySettings);
@@ -209,6 +212,11 @@ public record Verdict(
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
     public Contract contract(String partition) {
         return topicContracts.getOrDefault(HeaderTopic.nameOf(partition), contract);
+    }
+
+    /** Returns whether the run was a simulation, whose latencies omit CPU and disk time. */
+    public boolean isSimulated() {
+        return provenance.filter(Provenance::simulated).isPresent();
     }
 
     /** Returns the messages of {@link #unknown()}, in the same order. */

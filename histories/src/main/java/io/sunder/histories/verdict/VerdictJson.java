@@ -3,14 +3,17 @@ package io.sunder.histories.verdict;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.ProvenanceJson;
+import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Verdict.Availability;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -82,7 +85,16 @@ public final class VerdictJson {
             verdict.unknown().forEach(reason -> kinds.add(reason.kind().json()));
         }
         ArrayNode faults = node.putArray("faults");
-        verdict.faults().forEach(fault -> fault(faults.addObject(), fault));
+        Map<FaultSummary, FaultImpact> impacts = new HashMap<>();
+        verdict.impacts().forEach(row -> row.faults().forEach(fault -> impacts.put(fault, row)));
+        for (FaultSummary fault : verdict.faults()) {
+            ObjectNode entry = faults.addObject();
+            fault(entry, fault);
+            Optional.ofNullable(impacts.get(fault)).ifPresent(row -> impact(entry.putObject("impact"), row, verdict));
+        }
+        verdict.impacts().stream()
+                .filter(row -> row.faults().isEmpty())
+                .forEach(row -> impact(node.putObject("without-faults"), row, verdict));
         ObjectNode availability = node.putObject("availability");
         verdict.availability().forEach((key, value) -> availability(availability.putObject(key), value));
         if (!verdict.cleanedRecords().isEmpty()) {
@@ -233,6 +245,36 @@ public final class VerdictJson {
             node.put("optional", true);
         }
         fault.witness().ifPresent(witness -> node.put("witness", witness));
+    }
+
+    private static void impact(ObjectNode node, FaultImpact impact, Verdict verdict) {
+        if (impact.faults().size() > 1) {
+            strings(
+                    node.putArray("shared-by"),
+                    impact.faults().stream().map(FaultSummary::id).toList());
+        }
+        node.put("measured-ms", impact.measuredMs());
+        impact.latency()
+                .ifPresent(sends -> node.put("send-p50-ms", sends.p50Ms()).put("send-p99-ms", sends.p99Ms()));
+        node.put("offered-per-second", Math.round(10 * impact.offeredPerSecond()) / 10.0);
+        node.put("acknowledged-per-second", Math.round(10 * impact.acknowledgedPerSecond()) / 10.0);
+        node.put("failed-sends", impact.failedSends()).put("written-anyway", impact.writtenAnyway());
+        node.put("write-outage-ms", impact.writeOutage().map(Downtime::ms).orElse(0L));
+        node.put("read-outage-ms", impact.readOutage().map(Downtime::ms).orElse(0L));
+        impact.longestOutage().ifPresent(outage -> {
+            ObjectNode longest = node.putObject("longest-outage");
+            longest.put("key", outage.partition())
+                    .put("from-ms", outage.fromMs())
+                    .put("ms", outage.ms());
+            outage.reason().ifPresent(reason -> longest.put("reason", reason));
+        });
+        impact.isr().ifPresent(isr -> {
+            node.put("isr-recovered", isr.ms().isPresent());
+            isr.ms().ifPresent(ms -> node.put("isr-recovery-ms", ms));
+        });
+        if (verdict.isSimulated()) {
+            node.put("note", FaultImpact.SIMULATED);
+        }
     }
 
     private static void availability(ObjectNode node, Availability value) {

@@ -94,6 +94,7 @@ public final class VerdictText {
         verdict.clients().ifPresent(rendering::clients);
         rendering.unknown(verdict.unknownMessages());
         rendering.faults(verdict.faults());
+        rendering.impacts(verdict);
         rendering.availability(verdict);
         CleanupText.lines(verdict).forEach(line -> rendering.line("Cleanup: " + line));
         verdict.provenance().ifPresent(rendering::tested);
@@ -241,6 +242,13 @@ public final class VerdictText {
             String missing = fault.optional() ? "no witness (the fault is optional)" : paint(RED, "no witness");
             appendEscaped("      "
                     + fault.witness().map(w -> "witness: " + Printable.line(w)).orElse(missing));
+        }
+    }
+
+    private void impacts(Verdict verdict) {
+        if (!verdict.impacts().isEmpty() && !verdict.faults().isEmpty()) {
+            line("Cost of the faults" + (verdict.isSimulated() ? " (" + FaultImpact.SIMULATED + ")" : ""));
+            ImpactText.lines(verdict.impacts()).forEach(row -> line("  " + Printable.line(row)));
         }
     }
 

@@ -139,6 +139,14 @@ public final class ContractHistories {
                 @300s
                 5: end a=1
                 """);
+        rows.put("`slow-sends`", """
+                1: send a 9 @ 0
+                CHANGE
+                1: send a 10
+                @9s
+                1: ok 1
+                2: read a 0=9 1=10
+                """);
         rows.put("`unavailable`", """
                 1: send a 9 @ 0
                 CHANGE
@@ -596,6 +604,7 @@ public final class ContractHistories {
     public static String of(String row, String column) {
         Column under = COLUMNS.get(column);
         String limit = row.equals("`unavailable`") ? "max-unavailable-ms=60000 " : "";
+        limit += row.equals("`slow-sends`") ? "max-send-ms={'p99':1000} " : "";
         String application = row.endsWith("-result`") || row.startsWith("`application")
                 ? "app.reads=a app.writes=b app.order=per-key "
                 : "";

@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TraceFileTest {
     @TempDir
@@ -73,15 +76,57 @@ class TraceFileTest {
         assertThat(summary.describe()).isEqualTo("6 messages; ends at 0.010 s: the recording was interrupted");
     }
 
-    @Test
-    void aMissingFieldIsAnErrorAndNotZero() throws IOException {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "throttle-ms":0,     | ''                 | throttle-ms
+            "orders-0","NONE",0, | "orders-0","NONE", | partitions
+            """)
+    void aMissingFieldIsAnErrorAndNotZero(String written, String edited, String field) throws IOException {
         Path file = directory.resolve("trace.jsonl");
         sample().write(file);
-        Files.writeString(file, Files.readString(file).replace("\"high-watermark\":0,", ""));
+        Files.writeString(file, Files.readString(file).replace(written, edited));
 
         assertThatThrownBy(() -> TraceFile.at(file).read(entry -> {}))
                 .isInstanceOf(HistoryException.class)
                 .hasMessageContaining("line 7")
-                .hasMessageContaining("high-watermark");
+                .hasMessageContaining(field);
+    }
+
+    @Test
+    void fetchesOfManyPartitionsAreStoredAsIncrementsAndReadInFull() throws IOException {
+        Random random = new Random(1);
+        TraceBuilder trace = new TraceBuilder();
+        List<FetchApi.Position> session = new ArrayList<>();
+        for (int i = 0; i < 1000; i++) {
+            session.add(new FetchApi.Position("orders-" + i, 0, 0, -1, 0, 1024));
+        }
+        for (int offset = 1; offset <= 200; offset++) {
+            int slot = random.nextInt(session.size());
+            var moved = new FetchApi.Position(session.get(slot).partition(), offset, 0, 0, 0, 1024);
+            switch (random.nextInt(4)) {
+                case 0 -> session.remove(slot);
+                case 1 -> session.add(new FetchApi.Position("invoices-" + offset, 0, 0, -1, 0, 1024));
+                case 2 -> session.add(session.remove(slot));
+                default -> session.set(slot, moved);
+            }
+            trace.request(2, 1, new FetchApi.Request(2, 7, false, 500, 1, 1024, List.copyOf(session)));
+        }
+        Path file = directory.resolve("trace.jsonl");
+        List<TraceEntry> entries = new ArrayList<>();
+        trace.write(file).read(entries::add);
+
+        assertThat(entries).isEqualTo(trace.entries());
+        assertThat(Files.size(file) / entries.size()).isLessThan(700);
+    }
+
+    @Test
+    void aReaderThatWaitsSharesTheNextPass() {
+        TraceFile trace = sample().write(directory.resolve(TraceFile.NAME));
+        List<TraceEntry> later = new ArrayList<>();
+
+        trace.readLater(later::add);
+        assertThat(later).isEmpty();
+        trace.read(entry -> {});
+        assertThat(later).isEqualTo(sample().entries());
     }
 }

@@ -26,6 +26,7 @@ class TopicContractsTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             1000,
             List.of(),

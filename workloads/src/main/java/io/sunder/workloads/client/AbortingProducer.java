@@ -36,7 +36,7 @@ public final class AbortingProducer implements AutoCloseable {
                 new RecordedTransaction(false).send(recording.records().name(partition), value, null);
         AtomicLongArray offset = new AtomicLongArray(new long[] {HistoryRecorder.UNKNOWN_OFFSET});
         String outcome = "aborted deliberately";
-        recording.invokeTransaction(process, recorded);
+        recording.invokeTransaction(process, recorded, 0);
         try {
             if (producer.isEmpty()) {
                 producer = Optional.of(producers.get());

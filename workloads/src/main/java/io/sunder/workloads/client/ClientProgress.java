@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -36,6 +37,8 @@ public final class ClientProgress {
         private final Set<String> done = ConcurrentHashMap.newKeySet();
         private final Set<String> notRequired = ConcurrentHashMap.newKeySet();
 
+        private int probed;
+
         private Client(String name, List<String> steps, boolean reads) {
             this.name = name;
             this.steps = List.copyOf(steps);
@@ -47,6 +50,19 @@ public final class ClientProgress {
             if (tracking) {
                 done.add(step);
             }
+        }
+
+        /**
+         * Returns each pending partition once, for a send that does not wait for the rate. Otherwise the time until all
+         * have advanced would grow with their number. Only the client's own thread may call this.
+         */
+        public OptionalInt nextProbe() {
+            while (tracking && probed < steps.size()) {
+                if (isPending(steps.get(probed++))) {
+                    return OptionalInt.of(probed - 1);
+                }
+            }
+            return OptionalInt.empty();
         }
 
         /** Returns the first pending partition, searching cyclically from {@code preferred}, or else that one. */
@@ -104,7 +120,7 @@ public final class ClientProgress {
     public void start(Collection<String> absent) {
         written.clear();
         clients.forEach(client -> client.done.clear());
-        clients.forEach(client -> absent.stream().filter(client.steps::contains).forEach(client.notRequired::add));
+        clients.forEach(client -> client.notRequired.addAll(absent));
         tracking = true;
     }
 

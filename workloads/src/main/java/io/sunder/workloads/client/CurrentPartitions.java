@@ -25,6 +25,11 @@ public final class CurrentPartitions {
         return absent.isEmpty() || !absent.contains(partition);
     }
 
+    /** Returns whether no partition remains to be added. */
+    public boolean allExist() {
+        return absent.isEmpty();
+    }
+
     /** Records that the controller has created the partitions. */
     public void added(Collection<String> partitions) {
         absent.removeAll(partitions);

@@ -74,7 +74,7 @@ public record LeaderEndOffsets(List<BrokerEndpoint> brokers, IsolationLevel isol
         response.topics()
                 .forEach(topic -> topic.partitions().forEach(end -> {
                     TopicPartition partition = new TopicPartition(topic.name(), end.partitionIndex());
-                    if (!records.partitions().contains(partition)) {
+                    if (!records.has(partition)) {
                         return;
                     }
                     String name = records.name(partition);

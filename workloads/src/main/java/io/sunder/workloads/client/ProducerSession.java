@@ -10,14 +10,13 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -45,10 +44,11 @@ public final class ProducerSession {
     private final WorkloadRecords records;
     private final Attempts attemptsOnceQueued;
     private final ProducerInfo info;
-    private final BlockingQueue<Integer> idle;
+    private final BlockingQueue<Integer> idle = new LinkedBlockingQueue<>();
     private final Set<PendingSend> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicIntegerArray inFlightByPartition;
     private final int processes;
+    private int startedProcesses;
     private volatile Optional<ClientProgress.Client> client = Optional.empty();
     private volatile boolean broken;
     private OptionalInt flushProcess = OptionalInt.empty();
@@ -73,12 +73,9 @@ public final class ProducerSession {
         this.records = records;
         this.attemptsOnceQueued = attemptsOnceQueued;
         this.info = info;
-        this.idle = new ArrayBlockingQueue<>(processes);
+
         this.inFlightByPartition = new AtomicIntegerArray(records.count());
         this.processes = processes;
-        for (int i = 0; i < processes; i++) {
-            idle.add(recording.newProcess());
-        }
     }
 
     /** Counts the acknowledgements of this producer as progress of a client. */
@@ -91,8 +88,12 @@ public final class ProducerSession {
         return broken;
     }
 
-    /** Takes an idle process, or returns empty if none becomes idle within {@code wait}. */
+    /** Takes an idle or a new process, or returns empty if none becomes idle within {@code wait}. */
     public OptionalInt takeIdle(Duration wait) throws InterruptedException {
+        if (startedProcesses < processes && idle.isEmpty()) {
+            startedProcesses++;
+            return OptionalInt.of(recording.newProcess());
+        }
         Integer process = idle.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
         return process == null ? OptionalInt.empty() : OptionalInt.of(process);
     }
@@ -106,30 +107,34 @@ public final class ProducerSession {
     public OptionalInt partitionWithCapacity(int preferred) {
         // Rounded up, so that an idle process always finds a partition below its share.
         int sharePerPartition = (processes - 1) / records.existingCount() + 1;
-        return IntStream.range(0, records.count())
-                .map(i -> (preferred + i) % records.count())
-                .filter(partition ->
-                        records.exists(partition) && inFlightByPartition.get(partition) < sharePerPartition)
-                .findFirst();
+        for (int i = 0; i < records.count(); i++) {
+            int partition = (preferred + i) % records.count();
+            if (records.exists(partition) && inFlightByPartition.get(partition) < sharePerPartition) {
+                return OptionalInt.of(partition);
+            }
+        }
+        return OptionalInt.empty();
     }
 
     /**
      * Records the invocation, then sends. May block for the producer's {@code max.block.ms}.
      *
      * @param process a process from {@link #takeIdle}
+     * @param lateNanos the time since the send was due
      * @return false if the producer rejected the record immediately; the failure is recorded
      */
-    public boolean send(int process, int partition, long value) {
-        return send(process, partition, value, records.message(partition, value));
+    public boolean send(int process, int partition, long value, long lateNanos) {
+        return send(process, partition, value, records.message(partition, value), lateNanos);
     }
 
     /** Sends a given record, which stands for {@code value} in the history. */
-    public boolean send(int process, int partition, long value, ProducerRecord<byte[], byte[]> message) {
+    public boolean send(
+            int process, int partition, long value, ProducerRecord<byte[], byte[]> message, long lateNanos) {
         PendingSend send = new PendingSend(process, partition, value);
         inFlightByPartition.incrementAndGet(partition);
         inFlight.add(send);
         RecordKey key = message.key() == null ? null : new RecordKey(keyName(message.key()), message.value() == null);
-        recording.invokeSend(process, partition, value, info, key);
+        recording.invokeSend(process, partition, value, info, key, lateNanos);
         try {
             // The callback receives the same result as the future.
             Future<RecordMetadata> unused = producer.send(message, send);

@@ -47,11 +47,17 @@ public final class RecordedClients {
 
         /** Returns a factory of real Kafka clients. */
         static KafkaClients network() {
+            return network(PollRate.FULL);
+        }
+
+        /** Returns a factory of real Kafka clients for a run with many partitions. */
+        static KafkaClients network(PollRate rate) {
             return new KafkaClients() {
                 @Override
                 public ProducerClient producer(Map<String, Object> properties) {
                     return ProducerClient.of(SenderBrake.install(
-                            new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())));
+                            new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()),
+                            rate));
                 }
 
                 @Override

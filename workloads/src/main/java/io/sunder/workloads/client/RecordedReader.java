@@ -163,4 +163,9 @@ public abstract class RecordedReader {
     public final void close() {
         ClientErrors.closeQuietly(LOG, "consumer", () -> close(CLOSE_TIMEOUT));
     }
+
+    /** Returns how often to poll for the partitions of this reader. */
+    public final PollRate pollRate() {
+        return records.pollRate();
+    }
 }

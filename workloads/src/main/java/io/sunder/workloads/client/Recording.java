@@ -37,8 +37,8 @@ public final class Recording {
     private final AtomicLongArray lastAcknowledged;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
-    /** A snapshot of a workload's progress, with the highest acknowledged offset of each partition that has one. */
-    public record WorkloadStats(Totals send, Totals poll, Map<String, Long> lastAcknowledged) {
+    /** A snapshot of a workload's progress. */
+    public record WorkloadStats(Totals send, Totals poll) {
         /** Returns the number of acknowledged sends. */
         public long acknowledged() {
             return send.ok();
@@ -134,9 +134,10 @@ public final class Recording {
         return Optional.ofNullable(failure.get());
     }
 
-    void invokeSend(int process, int partition, long value, ProducerInfo producer, @Nullable RecordKey key) {
+    void invokeSend(
+            int process, int partition, long value, ProducerInfo producer, @Nullable RecordKey key, long lateNanos) {
         sends.count(EventType.INVOKE, 1);
-        history.invokeSend(process, records.name(partition), value, producer, key);
+        history.invokeSend(process, records.name(partition), value, producer, key, lateNanos);
     }
 
     void okSend(int process, int partition, long offset, long value) {
@@ -157,9 +158,9 @@ public final class Recording {
         progress.acknowledged(records.name(partition));
     }
 
-    void invokeTransaction(int process, RecordedTransaction transaction) {
+    void invokeTransaction(int process, RecordedTransaction transaction, long lateNanos) {
         sends.count(EventType.INVOKE, transaction.sends());
-        history.invokeTransaction(process, transaction);
+        history.invokeTransaction(process, transaction, lateNanos);
     }
 
     /**
@@ -224,6 +225,11 @@ public final class Recording {
 
     /** Returns the current counts; cheap. */
     public WorkloadStats stats() {
+        return new WorkloadStats(sends.totals(), polls.totals());
+    }
+
+    /** Returns the highest acknowledged offset of each partition that has one. */
+    public Map<String, Long> lastAcknowledged() {
         Map<String, Long> acknowledged = new TreeMap<>();
         for (int partition = 0; partition < records.count(); partition++) {
             long offset = lastAcknowledged.get(partition);
@@ -231,6 +237,6 @@ public final class Recording {
                 acknowledged.put(records.name(partition), offset);
             }
         }
-        return new WorkloadStats(sends.totals(), polls.totals(), acknowledged);
+        return acknowledged;
     }
 }

@@ -26,16 +26,22 @@ final class SenderBrake {
     /** The default {@code linger.ms}. */
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
+    /** Each iteration visits every partition that the producer has ever written. */
+    private static final Duration LOOP_PAUSE_PER_STEP = Duration.ofMillis(4);
+
+    private final long loopPauseNanos;
     private int idlePolls;
 
-    private SenderBrake() {}
+    private SenderBrake(PollRate rate) {
+        this.loopPauseNanos = rate.pause(LOOP_PAUSE_PER_STEP).toNanos();
+    }
 
     /** Installs the brake and returns the producer. Does nothing if this release's sensors are inaccessible. */
-    static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer) {
+    static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer, PollRate rate) {
         try {
             Field field = KafkaProducer.class.getDeclaredField("metrics");
             if (field.trySetAccessible() && field.get(producer) instanceof Metrics metrics) {
-                new SenderBrake().listen(metrics);
+                new SenderBrake(rate).listen(metrics);
             }
             return producer;
         } catch (ReflectiveOperationException e) {
@@ -63,6 +69,9 @@ final class SenderBrake {
                 if (idlePolls == IDLE_POLLS) {
                     super.record(config, 1, now);
                     LockSupport.parkNanos(PAUSE_NANOS);
+                }
+                if (waitedNanos < loopPauseNanos) {
+                    LockSupport.parkNanos(loopPauseNanos - (long) waitedNanos);
                 }
             }
         });

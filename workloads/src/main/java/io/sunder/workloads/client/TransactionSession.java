@@ -63,8 +63,14 @@ public final class TransactionSession {
      *
      * @param partitions the partition of each send
      * @param firstValue the value of the first send; later sends use consecutive values
+     * @param lateNanos the time since the transaction was due
      */
-    public record Plan(List<Integer> partitions, long firstValue, Ending ending) {
+    public record Plan(List<Integer> partitions, long firstValue, Ending ending, long lateNanos) {
+        /** Creates the plan of a transaction that is on time. */
+        public Plan(List<Integer> partitions, long firstValue, Ending ending) {
+            this(partitions, firstValue, ending, 0);
+        }
+
         private long value(int send) {
             return firstValue + send;
         }
@@ -175,7 +181,7 @@ public final class TransactionSession {
             recorded.send(records.name(partition), plan.value(i), records.recordKey(partition, plan.value(i)));
             offsets.set(i, HistoryRecorder.UNKNOWN_OFFSET);
         }
-        recording.invokeTransaction(consumer.process, recorded);
+        recording.invokeTransaction(consumer.process, recorded, plan.lateNanos());
         return new Attempt(plan, recorded, offsets);
     }
 

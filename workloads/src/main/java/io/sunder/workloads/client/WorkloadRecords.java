@@ -4,7 +4,6 @@ import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.write.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
-import java.util.zip.CRC32;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * incarnation of a recreated topic, and indexed from 0. Records may have keys such as {@code user-1}; as with the
  * producer's partitioner, each key goes to one partition of a topic.
  *
- * <p>The payload repeats the value's eight big-endian bytes, so that mixed, torn or flipped bytes are not mistaken for
- * a value that was sent. A tombstone has no payload, so a header carries its value.
+ * <p>{@link Payloads} encodes the values. A tombstone has no payload, so a header carries its value.
  */
 public final class WorkloadRecords {
     /**
@@ -46,7 +44,7 @@ public final class WorkloadRecords {
 
     private final List<PartitionEntry> entries;
     private final Map<TopicPartition, String> names = new HashMap<>();
-    private final int recordSize;
+    private final Payloads payloads;
     private final Map<String, Long> firstOffsets;
     private final int tombstonePercent;
     private final CurrentPartitions current;
@@ -60,19 +58,14 @@ public final class WorkloadRecords {
      * @param recordSize the size of a record's value in bytes, at least 8
      */
     public WorkloadRecords(List<TopicPartition> partitions, int recordKeys, int recordSize) {
-        this(partitions, topic -> recordKeys, recordSize);
+        this(partitions, topic -> recordKeys, Payloads.ofSize(recordSize));
     }
 
     /** Creates the mapping for topics that differ in their number of distinct record keys. */
-    public WorkloadRecords(List<TopicPartition> partitions, ToIntFunction<String> recordKeys, int recordSize) {
+    public WorkloadRecords(List<TopicPartition> partitions, ToIntFunction<String> recordKeys, Payloads payloads) {
         this(
-                partitions.stream()
-                        .map(partition -> new PartitionEntry(
-                                partition,
-                                partition.toString(),
-                                recordKeys(partition, partitions, recordKeys.applyAsInt(partition.topic()))))
-                        .toList(),
-                recordSize,
+                entries(partitions, recordKeys),
+                payloads,
                 Map.of(),
                 0,
                 new CurrentPartitions(List.of()),
@@ -81,7 +74,7 @@ public final class WorkloadRecords {
 
     private WorkloadRecords(
             List<PartitionEntry> entries,
-            int recordSize,
+            Payloads payloads,
             Map<String, Long> firstOffsets,
             int tombstonePercent,
             CurrentPartitions current,
@@ -91,17 +84,27 @@ public final class WorkloadRecords {
         this.current = current;
         this.firstOffsets = firstOffsets;
         this.entries = entries;
-        this.recordSize = recordSize;
+        this.payloads = payloads;
         entries.forEach(entry -> names.put(entry.partition(), entry.name()));
     }
 
+    private static List<PartitionEntry> entries(List<TopicPartition> all, ToIntFunction<String> distinctKeys) {
+        Map<String, Long> counts =
+                all.stream().collect(Collectors.groupingBy(TopicPartition::topic, Collectors.counting()));
+        return all.stream()
+                .map(partition -> new PartitionEntry(
+                        partition,
+                        partition.toString(),
+                        recordKeys(
+                                partition.partition(),
+                                counts.getOrDefault(partition.topic(), 1L),
+                                distinctKeys.applyAsInt(partition.topic()))))
+                .toList();
+    }
+
     /** Returns the record keys of one partition. If there are fewer keys than partitions, partitions share keys. */
-    private static List<String> recordKeys(TopicPartition partition, List<TopicPartition> all, int distinctKeys) {
-        long partitions = all.stream()
-                .filter(other -> other.topic().equals(partition.topic()))
-                .count();
-        return IntStream.range(0, distinctKeys)
-                .filter(n -> n % partitions == partition.partition() % distinctKeys)
+    private static List<String> recordKeys(int partition, long partitions, int distinctKeys) {
+        return LongStream.iterate(partition % Math.max(1, distinctKeys), n -> n < distinctKeys, n -> n + partitions)
                 .mapToObj(n -> "user-" + (n + 1))
                 .toList();
     }
@@ -119,22 +122,22 @@ public final class WorkloadRecords {
 
     private WorkloadRecords only(Predicate<PartitionEntry> kept) {
         return new WorkloadRecords(
-                entries.stream().filter(kept).toList(), recordSize, firstOffsets, tombstonePercent, current, shared);
+                entries.stream().filter(kept).toList(), payloads, firstOffsets, tombstonePercent, current, shared);
     }
 
     /** Returns a mapping that omits the records below the offsets from the history, because they predate the run. */
     public WorkloadRecords from(Map<String, Long> offsets) {
-        return new WorkloadRecords(entries, recordSize, offsets, tombstonePercent, current, shared);
+        return new WorkloadRecords(entries, payloads, offsets, tombstonePercent, current, shared);
     }
 
     /** Returns a mapping in which a percentage of the records with a key are tombstones. */
     public WorkloadRecords withTombstones(int percent) {
-        return new WorkloadRecords(entries, recordSize, firstOffsets, percent, current, shared);
+        return new WorkloadRecords(entries, payloads, firstOffsets, percent, current, shared);
     }
 
     /** Returns a mapping for topics that an application may also write to. Only stamped records are Sunder's. */
     public WorkloadRecords shared(Optional<InputStamp> withApplication) {
-        return new WorkloadRecords(entries, recordSize, firstOffsets, tombstonePercent, current, withApplication);
+        return new WorkloadRecords(entries, payloads, firstOffsets, tombstonePercent, current, withApplication);
     }
 
     /** Returns whether the history omits a record, because an application has written it. */
@@ -150,7 +153,7 @@ public final class WorkloadRecords {
 
     /** Returns a mapping in which only some of the partitions may exist at first. */
     public WorkloadRecords following(CurrentPartitions partitions) {
-        return new WorkloadRecords(entries, recordSize, firstOffsets, tombstonePercent, partitions, shared);
+        return new WorkloadRecords(entries, payloads, firstOffsets, tombstonePercent, partitions, shared);
     }
 
     /** Returns the mapping for the partitions that exist now. They are reindexed. */
@@ -165,6 +168,9 @@ public final class WorkloadRecords {
 
     /** Returns the number of partitions that exist now. */
     public int existingCount() {
+        if (current.allExist()) {
+            return count();
+        }
         int count = 0;
         for (int index = 0; index < count(); index++) {
             count += exists(index) ? 1 : 0;
@@ -190,6 +196,10 @@ public final class WorkloadRecords {
     /** Returns the number of partitions. */
     public int count() {
         return entries.size();
+    }
+
+    public PollRate pollRate() {
+        return PollRate.ofPartitions(count());
     }
 
     /** Returns the partition names in index order. */
@@ -228,6 +238,11 @@ public final class WorkloadRecords {
         return entries.get(index).partition();
     }
 
+    /** Returns whether a partition belongs to the workload. */
+    public boolean has(TopicPartition partition) {
+        return names.containsKey(partition);
+    }
+
     /** Returns the name of a partition of the workload. */
     public String name(TopicPartition partition) {
         String name = names.get(partition);
@@ -262,12 +277,7 @@ public final class WorkloadRecords {
 
     /** Returns the payload for a value. */
     public byte[] encode(long value) {
-        byte[] bytes = new byte[recordSize];
-        ByteBuffer.wrap(bytes).putLong(value);
-        for (int filled = Long.BYTES; filled < recordSize; filled *= 2) {
-            System.arraycopy(bytes, 0, bytes, filled, Math.min(filled, recordSize - filled));
-        }
-        return bytes;
+        return payloads.encode(value);
     }
 
     /**
@@ -290,23 +300,8 @@ public final class WorkloadRecords {
         return !hasValue && headers.length == 1 && last.key().equals(VALUE_HEADER) ? last.value() : null;
     }
 
-    /**
-     * Returns the value of a payload. A malformed or null payload gives a negative number derived from its bytes.
-     * Negative values are never sent, so the checker reports a phantom.
-     */
+    /** Returns the value of a payload; see {@link Payloads#decode}. */
     public long decode(byte @Nullable [] bytes) {
-        if (bytes != null && bytes.length == recordSize && repeats(bytes)) {
-            long value = ByteBuffer.wrap(bytes).getLong();
-            if (value >= 0) {
-                return value;
-            }
-        }
-        CRC32 crc = new CRC32();
-        crc.update(bytes == null ? new byte[0] : bytes);
-        return -1 - crc.getValue();
-    }
-
-    private static boolean repeats(byte[] bytes) {
-        return Arrays.equals(bytes, 0, bytes.length - Long.BYTES, bytes, Long.BYTES, bytes.length);
+        return payloads.decode(bytes);
     }
 }

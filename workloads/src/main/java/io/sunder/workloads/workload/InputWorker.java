@@ -42,7 +42,8 @@ public final class InputWorker extends SendingWorker {
     @Override
     void work() throws InterruptedException {
         while (!stopping()) {
-            ProducerSession session = run.clients().producer(Optional.empty(), run.get(Workload.IN_FLIGHT), records);
+            ProducerSession session =
+                    run.clients().producer(Optional.empty(), run.settings().maxInFlight(), records);
             try (AbortingProducer aborting = run.clients().abortingProducer()) {
                 while (!stopping() && !session.broken()) {
                     sendNext(session, aborting);
@@ -75,7 +76,7 @@ public final class InputWorker extends SendingWorker {
             if (record.aborted()) {
                 session.release(process.getAsInt());
                 aborting.write(partition, record.number(), message);
-            } else if (!session.send(process.getAsInt(), partition, record.number(), message)) {
+            } else if (!session.send(process.getAsInt(), partition, record.number(), message, lateNanos())) {
                 clock.sleep(STOP_CHECK_INTERVAL.toNanos());
             }
         }

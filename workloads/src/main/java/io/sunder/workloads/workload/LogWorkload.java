@@ -66,7 +66,7 @@ class LogWorkload extends Workload {
         @Override
         public Duration read(RecordedConsumer consumer) {
             consumer.endOffsets(REQUEST_TIMEOUT);
-            return INTERVAL;
+            return consumer.pollRate().interval(INTERVAL);
         }
     }
 
@@ -92,8 +92,8 @@ class LogWorkload extends Workload {
             super(run, n);
             this.sendsPerFlush = run.get(Workload.SENDS_PER_FLUSH);
             this.written = run.settings().kind().written(run.records());
-            this.sessions =
-                    () -> run.clients().producer(run.settings().acksOf(n), run.get(Workload.IN_FLIGHT), written);
+            this.sessions = () -> run.clients()
+                    .producer(run.settings().acksOf(n), run.settings().maxInFlight(), written);
 
             this.progress = run.progress().writer("producer " + (n + 1), written.names());
         }
@@ -137,12 +137,14 @@ class LogWorkload extends Workload {
         }
 
         private void sendWhenPermitted(ProducerSession session, int process) throws InterruptedException {
-            OptionalInt partition = awaitPermits(1, session::broken)
-                    ? session.partitionWithCapacity(nextPartition())
+            OptionalInt probe = progress.nextProbe();
+            OptionalInt partition = probe.isPresent() || awaitPermits(1, session::broken)
+                    ? session.partitionWithCapacity(probe.orElseGet(this::nextPartition))
                     : OptionalInt.empty();
             if (partition.isEmpty()) {
                 session.release(process);
-            } else if (!session.send(process, partition.getAsInt(), nextValues(1))) {
+            } else if (!session.send(
+                    process, partition.getAsInt(), nextValues(1), probe.isPresent() ? 0 : lateNanos())) {
                 clock.sleep(REJECTION_BACKOFF.toNanos());
             } else if (sendsPerFlush > 0 && ++sends % sendsPerFlush == 0) {
                 session.flush();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -30,9 +31,14 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         default boolean shouldReplace() {
             return false;
         }
+
+        /** Returns the number of records that the last read has returned. */
+        default int records() {
+            return 0;
+        }
     }
 
-    /** Polls continuously, and pauses only after an empty poll. */
+    /** Polls continuously. It pauses after an empty poll, and for the {@link PollRate} of many partitions. */
     abstract static class Polling<R extends RecordedReader> implements Reading<R> {
         static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
 
@@ -42,7 +48,13 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
          */
         private static final Duration EMPTY_POLL_INTERVAL = Duration.ofMillis(100);
 
+        private static final Duration POLL_INTERVAL_PER_STEP = Duration.ofMillis(20);
+
+        /** A poll with this many records shows a backlog, which is read at once. */
+        private static final int BACKLOG_RECORDS = 50;
+
         private final Clock clock;
+        private int records;
 
         Polling(Clock clock) {
             this.clock = clock;
@@ -51,13 +63,38 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
         @Override
         public final Duration read(R consumer) {
             long start = clock.nanoTime();
-            int records = consumer.poll(POLL_TIMEOUT);
+            records = 0;
+            records = consumer.poll(POLL_TIMEOUT);
             polled(consumer, records);
-            return records > 0 ? Duration.ZERO : EMPTY_POLL_INTERVAL.minusNanos(clock.nanoTime() - start);
+            if (records >= BACKLOG_RECORDS) {
+                return Duration.ZERO;
+            }
+            Duration interval = records > 0 ? consumer.pollRate().pause(POLL_INTERVAL_PER_STEP) : EMPTY_POLL_INTERVAL;
+            return interval.isZero() ? interval : interval.minusNanos(clock.nanoTime() - start);
+        }
+
+        @Override
+        public final int records() {
+            return records;
         }
 
         /** Called after each poll with the number of records returned. */
         void polled(R consumer, int records) {}
+    }
+
+    /**
+     * How far a consumer lags on purpose.
+     *
+     * @param start the time until its first read
+     * @param rate the records that it processes per second; 0 means all
+     * @param over returns whether it must catch up now
+     */
+    record Pace(Duration start, int rate, BooleanSupplier over) {
+        static final Pace PROMPT = new Pace(Duration.ZERO, 0, () -> true);
+
+        Duration processingTime(int records) {
+            return rate == 0 ? Duration.ZERO : Duration.ofSeconds(records).dividedBy(rate);
+        }
     }
 
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
@@ -70,11 +107,18 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     private volatile Optional<R> current = Optional.empty();
     private volatile boolean stopping;
     private Duration reopenBackoff = INITIAL_BACKOFF;
+    private Pace pace = Pace.PROMPT;
 
     ReaderWorker(Supplier<R> consumers, Reading<R> reading, Clock clock) {
         this.consumers = consumers;
         this.reading = reading;
         this.clock = clock;
+    }
+
+    /** Sets the pace, before the worker runs. */
+    ReaderWorker<R> pacedBy(Pace chosen) {
+        pace = chosen;
+        return this;
     }
 
     /** Starts no further reads. A read in progress completes normally. */
@@ -90,6 +134,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     @Override
     public void run() {
         try {
+            pause(pace.start, pace.over);
             while (!stopping) {
                 R consumer = consumers.get();
                 current = Optional.of(consumer);
@@ -112,6 +157,7 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
             reading.start(consumer);
             while (!stopping && !reading.shouldReplace() && !consumer.lacksAddedPartitions()) {
                 pause(readOnce(consumer));
+                pause(pace.processingTime(reading.records()), pace.over);
             }
         } catch (WakeupException e) {
             // The worker is being stopped; the loop in run() checks the flag.
@@ -137,9 +183,13 @@ final class ReaderWorker<R extends RecordedReader> implements Runnable {
     }
 
     private void pause(Duration pause) throws InterruptedException {
+        pause(pause, () -> false);
+    }
+
+    private void pause(Duration pause, BooleanSupplier over) throws InterruptedException {
         long end = clock.nanoTime() + pause.toNanos();
         long left = pause.toNanos();
-        while (left > 0 && !stopping) {
+        while (left > 0 && !stopping && !over.getAsBoolean()) {
             clock.sleep(Math.min(left, STOP_CHECK_INTERVAL.toNanos()));
             left = end - clock.nanoTime();
         }

@@ -14,7 +14,6 @@ import io.sunder.workloads.client.Recording;
 import io.sunder.workloads.client.Recording.WorkloadStats;
 import io.sunder.workloads.client.ReplicaConnection;
 import io.sunder.workloads.client.WorkloadRecords;
-import io.sunder.workloads.workload.SendingWorker.Pacer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +116,7 @@ public final class RunningWorkload implements AutoCloseable {
             Clock clock) {
         this.clock = clock;
         WorkloadRecords records = new WorkloadRecords(
-                        cluster.partitions(),
-                        topic -> cluster.recordKeys(topic, settings),
-                        settings.get(Workload.RECORD_SIZE))
+                        cluster.partitions(), topic -> cluster.recordKeys(topic, settings), settings.payloads())
                 .withTombstones(settings.get(Workload.TOMBSTONE_PERCENT))
                 .from(cluster.firstOffsets())
                 .shared(settings.application().map(any -> stamps))
@@ -133,7 +130,7 @@ public final class RunningWorkload implements AutoCloseable {
                 recording);
         this.leaderEndOffsets = new LeaderEndOffsets(
                 cluster.brokers().stream().map(BrokerAddress::address).toList(), clients.isolation());
-        this.pacer = new Pacer(settings.get(Workload.RATE), clock);
+        this.pacer = new Pacer(settings.get(Workload.RATE), settings.isOpenLoop(), clock);
         this.brokers = cluster.brokers();
         this.run = new Workload.Context(
                 settings,
@@ -155,8 +152,12 @@ public final class RunningWorkload implements AutoCloseable {
             senders.add(new LogWorkload.ProducerWorker(run, i));
         }
         senders.addAll(workload.transactors(run));
+        var pace = new ReaderWorker.Pace(
+                settings.get(Workload.CONSUMER_START),
+                settings.get(Workload.CONSUMER_RATE),
+                run.progress()::isTracking);
         for (int i = 0; i < settings.get(Workload.CONSUMERS); i++) {
-            readers.add(workload.consumer(run, i));
+            readers.add(workload.consumer(run, i).pacedBy(pace));
         }
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
             readers.add(new ReaderWorker<>(
@@ -170,7 +171,7 @@ public final class RunningWorkload implements AutoCloseable {
                     broker.id(),
                     new ReplicaConnection(broker.address(), broker.rack(), REPLICA_FETCH_TIMEOUT),
                     recording,
-                    workload.replicaInterval(),
+                    run.records().pollRate().interval(workload.replicaInterval()),
                     clock));
         }
     }
@@ -207,6 +208,7 @@ public final class RunningWorkload implements AutoCloseable {
         if (!closing) {
             Stream.of(senders, readers, replicaReaders, sending, reading).forEach(List::clear);
             recording.forget(recreatedTopic);
+            pacer.restart();
             createWorkers();
             start();
         }
@@ -250,10 +252,15 @@ public final class RunningWorkload implements AutoCloseable {
         pacer.setPaused(true);
     }
 
+    /** Drops the sends that became due while the harness was suspended. */
+    public void restartSchedule() {
+        pacer.restart();
+    }
+
     /** Resumes sending if it was paused, and returns the clients' progress from now on. Call it after recovery. */
     public ClientProgress trackProgress() {
         List<String> absent = new ArrayList<>(recording.records().names());
-        absent.removeAll(recording.records().existing().names());
+        absent.removeAll(Set.copyOf(recording.records().existing().names()));
         recording.progress().start(absent);
         pacer.setPaused(false);
         return recording.progress();
@@ -302,7 +309,7 @@ public final class RunningWorkload implements AutoCloseable {
         FinalReader reader = new FinalReader(
                 clients::finalReader,
                 recording.records().existing().without(deleted),
-                () -> stats().lastAcknowledged(),
+                recording::lastAcknowledged,
                 clock,
                 () -> closing);
         finalReader = Optional.of(reader);

@@ -13,61 +13,13 @@ abstract class SendingWorker implements Runnable {
 
     static final Duration STOP_CHECK_INTERVAL = Duration.ofMillis(50);
 
-    /**
-     * A thread-safe rate limiter. Unused permits accumulate only for {@link #CATCH_UP}, so that a recovering cluster
-     * sees the configured rate rather than a burst.
-     */
-    static final class Pacer {
-
-        /** The maximum period for which unused permits accumulate. It also compensates for coarse sleep times. */
-        static final Duration CATCH_UP = Duration.ofMillis(100);
-
-        private final Clock clock;
-        private final long intervalNanos;
-        private final AtomicLong nextPermitNanos;
-        private volatile boolean paused;
-
-        /** {@code rate} is in permits per second; 0 means unlimited. */
-        Pacer(int rate, Clock clock) {
-            this.clock = clock;
-            this.intervalNanos = rate == 0 ? 0 : Math.max(1, 1_000_000_000L / rate);
-            this.nextPermitNanos = new AtomicLong(clock.nanoTime());
-        }
-
-        /** Sets whether permits are withheld. */
-        void setPaused(boolean withheld) {
-            paused = withheld;
-        }
-
-        /** Takes a permit and returns 0 if one is available. Otherwise returns the nanoseconds until the next one. */
-        long tryTake() {
-            if (paused) {
-                return STOP_CHECK_INTERVAL.toNanos();
-            }
-            if (intervalNanos == 0) {
-                return 0;
-            }
-            while (true) {
-                long now = clock.nanoTime();
-                long due = nextPermitNanos.get();
-                if (due - now > 0) {
-                    return due - now;
-                }
-                long oldest = now - CATCH_UP.toNanos();
-                long granted = due - oldest < 0 ? oldest : due;
-                if (nextPermitNanos.compareAndSet(due, granted + intervalNanos)) {
-                    return 0;
-                }
-            }
-        }
-    }
-
     final RandomGenerator random;
     final Clock clock;
     private final Pacer pacer;
     private final AtomicLong nextValue;
     private volatile boolean stopping;
     private volatile long stopDeadline;
+    private long lateNanos;
 
     /** {@code stream} identifies the worker's random stream. */
     SendingWorker(Workload.Context run, int stream) {
@@ -122,12 +74,18 @@ abstract class SendingWorker implements Runnable {
                 return true;
             }
             long wait = pacer.tryTake();
-            if (wait == 0) {
+            if (wait <= 0) {
+                lateNanos = -wait;
                 taken++;
             } else {
                 clock.sleep(Math.min(wait, STOP_CHECK_INTERVAL.toNanos()));
             }
         }
         return false;
+    }
+
+    /** Returns how long after it was due the last permit was taken. */
+    final long lateNanos() {
+        return lateNanos;
     }
 }

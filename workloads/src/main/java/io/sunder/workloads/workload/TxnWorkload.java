@@ -205,7 +205,8 @@ public final class TxnWorkload extends LogWorkload {
                                 .mapToObj(send -> records.drawExisting(random, firstOutput))
                                 .toList(),
                         nextValues(sends),
-                        drawEnding());
+                        drawEnding(),
+                        lateNanos());
                 if (!session.transact(plan, this::timeLeft)) {
                     mayHaveOpenTransaction = true;
                     return;

@@ -7,7 +7,6 @@ import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.WorkloadRecords;
-import io.sunder.workloads.workload.SendingWorker.Pacer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,10 @@ import java.util.stream.Stream;
 public abstract class Workload {
     public static final Setting<Integer> PRODUCERS = Setting.number("producers", 4, 0, 1_000, "number of producers");
 
-    public static final Setting<Integer> IN_FLIGHT = Setting.number(
-            "in-flight", 4, 1, 10_000, "sends in flight per producer; each is a logical client in the history");
+    public static final Setting<Integer> IN_FLIGHT = Setting.numberOrNone(
+            "in-flight",
+            10_000,
+            "sends in flight at which a producer waits, so that the rate falls; default: [none](#the-rate)");
 
     public static final Setting<Integer> CONSUMERS =
             Setting.number("consumers", 3, 0, 1_000, "consumers that read during the faults");
@@ -36,10 +37,20 @@ public abstract class Workload {
             Setting.number("end-offset-readers", 1, 0, 1_000, "clients that request end offsets");
 
     public static final Setting<Integer> RATE = Setting.number(
-            "rate", 500, 0, 10_000_000, "maximum sends per second of all producers together; 0 means no limit");
+            "rate", 500, 0, 10_000_000, "sends per second of all producers together; 0 means as many as possible");
 
     public static final Setting<Integer> RECORD_SIZE =
             Setting.number("record-size", 100, Long.BYTES, 16 * 1024 * 1024, "size of a record's value in bytes");
+    public static final Setting<Integer> MAX_RECORD_SIZE = Setting.numberOrNone(
+            "max-record-size", 16 * 1024 * 1024, "makes `record-size` the minimum of a uniform range of sizes");
+    public static final Setting<Integer> RANDOM_PERCENT =
+            Setting.number("random-percent", 50, 0, 100, "share of a record's value that cannot be compressed");
+    public static final Setting<Integer> CONSUMER_RATE = Setting.numberOrNone(
+            "consumer-rate",
+            10_000_000,
+            "records per second that each consumer processes until the final recovery; default: all");
+    public static final Setting<Duration> CONSUMER_START = Setting.durationOrNone(
+            "consumer-start", "time at which the consumers start, with a backlog; at the latest, the final recovery");
 
     public static final Setting<Map<String, String>> PRODUCER =
             Setting.properties("producer", Setting.Source::producerProperties, "Kafka producer properties");
@@ -80,6 +91,10 @@ public abstract class Workload {
             END_OFFSET_READERS,
             RATE,
             RECORD_SIZE,
+            MAX_RECORD_SIZE,
+            RANDOM_PERCENT,
+            CONSUMER_RATE,
+            CONSUMER_START,
             PRODUCER,
             CONSUMER,
             PRODUCER_ACKS,

@@ -7,6 +7,7 @@ import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.EffectiveContract.TopicGuarantees;
 import io.sunder.workloads.client.GroupProtocol;
+import io.sunder.workloads.client.Payloads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,6 +23,11 @@ import java.util.stream.IntStream;
  * @param values the values that differ from their defaults, each of its setting's type
  */
 public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
+    /** About 100 MB, or two minutes of 3,000 sends per second. Later sends are not dropped: they become late. */
+    private static final int MAX_SCHEDULED_SENDS = 400_000;
+
+    private static final int MAX_UNTHROTTLED_SENDS = 10_000;
+
     public WorkloadSettings {
         values = Map.copyOf(values);
     }
@@ -83,6 +89,24 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
 
     private <T> Optional<Object> written(Setting<T> setting) {
         return setting.formatter().apply(get(setting));
+    }
+
+    /** Returns the payloads. Throws {@link IllegalArgumentException} if the range of their sizes is empty. */
+    public Payloads payloads() {
+        int size = get(Workload.RECORD_SIZE);
+        int maxSize = get(Workload.MAX_RECORD_SIZE);
+        return new Payloads(size, maxSize == 0 ? size : maxSize, get(Workload.RANDOM_PERCENT));
+    }
+
+    /** Returns whether sends are due on a schedule, however many earlier ones are still in flight. */
+    public boolean isOpenLoop() {
+        return get(Workload.RATE) > 0 && get(Workload.IN_FLIGHT) == 0;
+    }
+
+    /** Returns the number of sends in flight at which a producer waits. Unless it is set, it only bounds the memory. */
+    int maxInFlight() {
+        int all = get(Workload.RATE) == 0 ? MAX_UNTHROTTLED_SENDS : MAX_SCHEDULED_SENDS;
+        return get(Workload.IN_FLIGHT) > 0 ? get(Workload.IN_FLIGHT) : all / Math.max(1, get(Workload.PRODUCERS));
     }
 
     /** Returns the acks setting of the producer with an index, if producers have different ones. */

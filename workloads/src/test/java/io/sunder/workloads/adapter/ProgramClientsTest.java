@@ -181,7 +181,7 @@ class ProgramClientsTest {
     /** Sends a record, and returns whether the producer must be replaced. */
     private static boolean send(RecordedClients clients, Duration wait) throws InterruptedException {
         ProducerSession session = clients.producer(Optional.empty(), 1, RECORDS);
-        session.send(session.takeIdle(wait).orElseThrow(), 0, 5);
+        session.send(session.takeIdle(wait).orElseThrow(), 0, 5, 0);
         session.takeIdle(wait);
         session.close(Duration.ofSeconds(10));
         return session.broken();

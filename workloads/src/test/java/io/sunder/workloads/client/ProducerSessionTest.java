@@ -112,7 +112,7 @@ class ProducerSessionTest {
         send(session(1, Attempts.SEVERAL), 1, 5);
         producer.acknowledge(17);
         assertEquals("0 ok send [[\"send\",\"orders-1\",[17,5]]]", run.lines().get(1));
-        assertEquals(17, recording.stats().lastAcknowledged().get("orders-1"));
+        assertEquals(17, recording.lastAcknowledged().get("orders-1"));
     }
 
     @Test
@@ -120,7 +120,7 @@ class ProducerSessionTest {
         send(session(1, Attempts.SEVERAL), 1, 5);
         producer.acknowledge(-1);
         assertEquals("0 ok send [[\"send\",\"orders-1\",[null,5]]]", run.lines().get(1));
-        assertTrue(recording.stats().lastAcknowledged().isEmpty());
+        assertTrue(recording.lastAcknowledged().isEmpty());
         assertEquals(1, recording.stats().acknowledged());
     }
 
@@ -218,9 +218,9 @@ class ProducerSessionTest {
     @Test
     void returnsWhetherTheRecordWasRejectedImmediately() throws InterruptedException {
         ProducerSession session = session(2, Attempts.SEVERAL);
-        assertTrue(session.send(takeIdle(session), 0, 5));
+        assertTrue(session.send(takeIdle(session), 0, 5, 0));
         producer.insideSend((message, callback) -> callback.onCompletion(null, new RecordTooLargeException("16")));
-        assertFalse(session.send(takeIdle(session), 0, 6));
+        assertFalse(session.send(takeIdle(session), 0, 6, 0));
         assertFalse(session.broken());
     }
 
@@ -302,7 +302,7 @@ class ProducerSessionTest {
         for (int i = 0; i < 3; i++) {
             int process = takeIdle(session);
             assertTrue(numbers.add(process));
-            session.send(process, session.partitionWithCapacity(0).orElseThrow(), i);
+            session.send(process, session.partitionWithCapacity(0).orElseThrow(), i, 0);
         }
         assertEquals(3, producer.waiting());
         assertEquals(OptionalInt.empty(), session.takeIdle(Duration.ZERO));
@@ -361,7 +361,7 @@ class ProducerSessionTest {
     }
 
     private static void send(ProducerSession session, int key, long value) throws InterruptedException {
-        session.send(takeIdle(session), key, value);
+        session.send(takeIdle(session), key, value, 0);
     }
 
     private static int takeIdle(ProducerSession session) throws InterruptedException {

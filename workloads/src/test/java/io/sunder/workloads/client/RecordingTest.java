@@ -21,7 +21,7 @@ class RecordingTest {
             Recording recording = new Recording(run.recorder(), ScriptedConsumer.records(2));
             ProducerInfo producer = new ProducerInfo(0, Optional.empty());
             for (int process = 0; process < 10; process++) {
-                recording.invokeSend(process, 0, process, producer, null);
+                recording.invokeSend(process, 0, process, producer, null, 0);
             }
             recording.okSend(0, 0, 7, 0);
             recording.okSend(1, 0, 9, 1);
@@ -31,7 +31,7 @@ class RecordingTest {
             recording.failedSend(EventType.INFO, 5, 0, 5, "no answer");
 
             assertEquals(new Totals(3, 2, 1, 4), recording.stats().send());
-            assertEquals(Map.of("orders-0", 9L), recording.stats().lastAcknowledged());
+            assertEquals(Map.of("orders-0", 9L), recording.lastAcknowledged());
         }
     }
 }

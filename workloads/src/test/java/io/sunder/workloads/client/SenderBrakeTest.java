@@ -39,10 +39,14 @@ class SenderBrakeTest {
     @BeforeEach
     void open() throws IOException {
         broker = new FakeBroker(this::serve);
-        producer = SenderBrake.install(new KafkaProducer<>(
-                Map.of("bootstrap.servers", "localhost:" + broker.address().getPort()),
-                new ByteArraySerializer(),
-                new ByteArraySerializer()));
+        producer = SenderBrake.install(
+                new KafkaProducer<>(
+                        Map.of(
+                                "bootstrap.servers",
+                                "localhost:" + broker.address().getPort()),
+                        new ByteArraySerializer(),
+                        new ByteArraySerializer()),
+                PollRate.FULL);
     }
 
     @AfterEach

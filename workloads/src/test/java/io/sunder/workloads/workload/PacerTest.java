@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.workloads.client.FakeClock;
-import io.sunder.workloads.workload.SendingWorker.Pacer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,7 @@ class PacerTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 500, 20_000})
     void grantsTheWantedRate(int rate) {
-        Pacer pacer = new Pacer(rate, clock);
+        Pacer pacer = new Pacer(rate, false, clock);
         int granted = 0;
         while (clock.nanoTime() < 10 * SECOND) {
             long wait = pacer.tryTake();
@@ -33,7 +32,7 @@ class PacerTest {
 
     @Test
     void keepsTheRateThoughSleepsAreTooLong() {
-        Pacer pacer = new Pacer(10_000, clock);
+        Pacer pacer = new Pacer(10_000, false, clock);
         int granted = 0;
         while (clock.nanoTime() < SECOND) {
             if (pacer.tryTake() == 0) {
@@ -47,7 +46,8 @@ class PacerTest {
 
     @Test
     void doesNotMakeUpForALongHangWithABurst() {
-        Pacer pacer = new Pacer(500, clock);
+        Pacer pacer = new Pacer(500, false, clock);
+        pacer.tryTake();
         clock.advance(60 * SECOND);
         int burst = 0;
         while (pacer.tryTake() == 0) {
@@ -58,8 +58,32 @@ class PacerTest {
     }
 
     @Test
+    void anOpenLoopGrantsEveryPermitOfAHangAndSaysHowLateItIs() {
+        Pacer pacer = new Pacer(10, true, clock);
+        assertEquals(0, pacer.tryTake());
+        clock.advance(60 * SECOND);
+
+        for (long due = SECOND / 10; due <= 60 * SECOND; due += SECOND / 10) {
+            assertEquals(due - 60 * SECOND, pacer.tryTake());
+        }
+        assertEquals(SECOND / 10, pacer.tryTake());
+    }
+
+    @Test
+    void nothingBecomesDueDuringAPause() {
+        Pacer pacer = new Pacer(10, true, clock);
+        pacer.tryTake();
+        pacer.setPaused(true);
+        clock.advance(60 * SECOND);
+        pacer.setPaused(false);
+
+        assertEquals(0, pacer.tryTake());
+        assertEquals(SECOND / 10, pacer.tryTake());
+    }
+
+    @Test
     void aPermitThatIsNotDueIsNotTaken() {
-        Pacer pacer = new Pacer(10, clock);
+        Pacer pacer = new Pacer(10, false, clock);
         assertEquals(0, pacer.tryTake());
         assertEquals(SECOND / 10, pacer.tryTake());
         assertEquals(SECOND / 10, pacer.tryTake());
@@ -70,7 +94,7 @@ class PacerTest {
 
     @Test
     void rateZeroIsNoLimit() {
-        Pacer pacer = new Pacer(0, clock);
+        Pacer pacer = new Pacer(0, false, clock);
         for (int i = 0; i < 1000; i++) {
             assertEquals(0, pacer.tryTake());
         }

@@ -8,7 +8,17 @@ import java.util.Optional;
  * {@link AppliedEffect} for healing. Every effect applies to both established and new connections.
  */
 public sealed interface LinkEffect
-        permits Blackhole, Cut, Delay, Limit, FrameEffect, Reset, SmallSegments, SlowClose, Stall, Throttle {
+        permits Blackhole,
+                Cut,
+                Delay,
+                Limit,
+                FrameEffect,
+                PacketLoss,
+                Reset,
+                SmallSegments,
+                SlowClose,
+                Stall,
+                Throttle {
 
     /** Returns the effect's name in schedules, logs and reports, such as {@code cut} or {@code slow-close}. */
     String kind();

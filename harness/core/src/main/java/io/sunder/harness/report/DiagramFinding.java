@@ -118,7 +118,7 @@ record DiagramFinding(
         }
         return result.divergingEndOffset() <= offset
                 && paired.requestBody(FetchApi.Request.class).stream()
-                        .flatMap(request -> request.partitions().stream())
-                        .anyMatch(from -> from.partition().equals(partition) && from.fetchOffset() > offset);
+                        .flatMap(request -> request.positions().find(partition).stream())
+                        .anyMatch(from -> from.fetchOffset() > offset);
     }
 }

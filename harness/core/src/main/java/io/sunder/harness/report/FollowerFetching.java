@@ -9,11 +9,13 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Computes each follower's lag, fetch sizes, waits and throttling from the trace, in bounded memory. */
@@ -43,9 +45,7 @@ final class FollowerFetching {
         TraceMessage message = paired.message();
         advance(message.timeNanos());
         if (message.body() instanceof FetchApi.Request request && message.fromNode() >= 0) {
-            for (FetchApi.Position position : request.partitions()) {
-                with(position.partition(), followers -> followers.requested(message, position));
-            }
+            forEachShown(request, (followers, position) -> followers.requested(message, position));
         } else if (message.body() instanceof FetchApi.Response response && message.toNode() >= 0) {
             paired.requestBody(FetchApi.Request.class).ifPresent(request -> responded(paired, request, response));
             released(paired);
@@ -57,24 +57,28 @@ final class FollowerFetching {
     /** Handles a message that its link may have passed on. */
     void released(PairedMessage paired) {
         if (paired.hasArrived() && paired.message().toNode() >= 0) {
-            paired.requestBody(FetchApi.Request.class).stream()
-                    .flatMap(request -> request.partitions().stream())
-                    .forEach(position -> with(position.partition(), followers -> followers.arrived(paired)));
+            paired.requestBody(FetchApi.Request.class)
+                    .ifPresent(request -> forEachShown(request, (followers, position) -> followers.arrived(paired)));
         }
     }
 
     private void responded(PairedMessage paired, FetchApi.Request request, FetchApi.Response response) {
         long bytes =
                 response.partitions().stream().mapToLong(FetchApi.Result::bytes).sum();
-        for (FetchApi.Position position : request.partitions()) {
-            with(position.partition(), followers -> {
-                Optional<FetchApi.Result> result = response.partitions().stream()
-                        .filter(each -> each.partition().equals(position.partition()))
-                        .findFirst();
-                followers.responded(
-                        paired, position, result, bytes > 0 && bytes + position.maxBytes() > request.maxBytes());
-            });
-        }
+        Map<String, FetchApi.Result> results = new HashMap<>();
+        response.partitions().forEach(result -> results.putIfAbsent(result.partition(), result));
+        forEachShown(
+                request,
+                (followers, position) -> followers.responded(
+                        paired,
+                        position,
+                        Optional.ofNullable(results.get(position.partition())),
+                        bytes > 0 && bytes + position.maxBytes() > request.maxBytes()));
+    }
+
+    private void forEachShown(FetchApi.Request request, BiConsumer<PartitionFollowers, FetchApi.Position> action) {
+        partitions.forEach((name, followers) ->
+                request.positions().find(name).ifPresent(position -> action.accept(followers, position)));
     }
 
     /** Takes the leader's log end offset from a response to a client. */

@@ -3,65 +3,49 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.Extent.seconds;
 
-import io.sunder.harness.report.ReportSeries.LeaderState;
+import io.sunder.histories.check.impact.OutageReasons;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.verdict.Verdict;
-import java.util.ArrayList;
+import io.sunder.histories.verdict.Verdict.Availability.Window;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A period, in milliseconds, during which a partition acknowledged no writes, and the events during that period. */
 record Outage(String key, double from, double to, String length, String span, String why) {
 
-    /** Returns the outages of all partitions in time order. */
-    static List<Outage> all(Verdict verdict, List<ReportFault> faults, ReportSeries series) {
-        List<Outage> outages = new ArrayList<>();
-        verdict.availability()
-                .forEach((key, availability) -> availability.windows().forEach(window -> {
-                    long from = TimeUnit.MILLISECONDS.toNanos(window.fromMs());
-                    long to = TimeUnit.MILLISECONDS.toNanos(window.toMs());
-                    outages.add(new Outage(
-                            key,
-                            ms(from),
-                            ms(to),
-                            seconds(to - from),
-                            seconds(from) + " to " + seconds(to),
-                            reasons(verdict, faults, key, series.states(key), from, to)));
-                }));
-        outages.sort(Comparator.comparingDouble(Outage::from));
-        return outages;
+    /** Bounds the size of the report. One fault can stop a thousand partitions. */
+    static final int MAX_LISTED = 1_000;
+
+    /** Returns the longest outages of all partitions, in time order. */
+    static List<Outage> all(Verdict verdict, List<ReportFault> faults, HistoryIndex history) {
+        return verdict.availability().entrySet().stream()
+                .flatMap(entry -> entry.getValue().windows().stream().map(window -> Map.entry(entry.getKey(), window)))
+                .sorted(Comparator.comparingLong(
+                        entry -> entry.getValue().fromMs() - entry.getValue().toMs()))
+                .limit(MAX_LISTED)
+                .map(entry -> of(
+                        entry.getKey(), entry.getValue(), reasons(history, faults, entry.getKey(), entry.getValue())))
+                .sorted(Comparator.comparingDouble(Outage::from))
+                .toList();
     }
 
-    private static String reasons(
-            Verdict verdict, List<ReportFault> faults, String partition, List<LeaderState> states, long from, long to) {
-        Set<String> reasons = new LinkedHashSet<>();
-        faults.stream()
-                .filter(fault -> fault.witnessed() && fault.from() <= ms(to) && fault.to() >= ms(from))
-                .forEach(fault -> reasons.add(fault.what()));
+    private static Outage of(String partition, Window window, String why) {
+        long from = TimeUnit.MILLISECONDS.toNanos(window.fromMs());
+        long to = TimeUnit.MILLISECONDS.toNanos(window.toMs());
+        return new Outage(partition, ms(from), ms(to), seconds(to - from), seconds(from) + " to " + seconds(to), why);
+    }
 
-        for (int i = 0; i < states.size(); i++) {
-            LeaderState state = states.get(i);
-            // The observer sees the change that ends an outage slightly later than the clients do.
-            if (state.time() > to + 300_000_000
-                    || (i + 1 < states.size() && states.get(i + 1).time() < from)) {
-                continue;
-            }
-            if (state.leader() < 0) {
-                reasons.add("no leader");
-            } else if (i > 0 && state.time() >= from && states.get(i - 1).leader() != state.leader()) {
-                reasons.add("broker " + state.leader() + " was elected");
-            } else if (i > 0
-                    && state.time() >= from
-                    && states.get(i - 1).isr().size() > state.isr().size()) {
-                reasons.add("the ISR shrank");
-            }
-            if (!state.isr().isEmpty()
-                    && state.isr().size() < verdict.contract(partition).effectiveMinIsr()) {
-                reasons.add("ISR below min.insync.replicas");
-            }
-        }
+    private static String reasons(HistoryIndex history, List<ReportFault> faults, String partition, Window window) {
+        Stream<String> concurrent = faults.stream()
+                .filter(fault -> fault.witnessed() && fault.from() <= window.toMs() && fault.to() >= window.fromMs())
+                .map(ReportFault::what);
+        Optional<String> obstacle = new OutageReasons(history, window.fromMs(), window.toMs()).ofWrites(partition);
+        List<String> reasons =
+                Stream.concat(concurrent, obstacle.stream()).distinct().toList();
         return reasons.isEmpty() ? "no fault or election was recorded" : String.join("; ", reasons);
     }
 }

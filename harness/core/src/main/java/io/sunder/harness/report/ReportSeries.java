@@ -3,11 +3,13 @@ package io.sunder.harness.report;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.Percentile;
 import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.PartitionReport.Leadership;
 import io.sunder.histories.history.read.Event;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /** The time series of the HTML report, computed in one pass over a history and in memory independent of its length. */
@@ -57,6 +60,10 @@ final class ReportSeries implements HistoryVisitor {
     private final int buckets;
     private final Map<String, long[]> counts = new LinkedHashMap<>();
     private final long[] slowest;
+
+    /** The microseconds until each acknowledgement, by the bucket in which its send was due. */
+    private final Map<Integer, IntCountsHistogram> latencies = new HashMap<>();
+
     private final Map<String, PartitionSeries> partitions = new LinkedHashMap<>();
     private final List<Optional<PartitionFinalRead>> finalReads;
     private final NodeStates nodes = new NodeStates();
@@ -115,6 +122,12 @@ final class ReportSeries implements HistoryVisitor {
         count(event.type().json(), operation.notes());
         if (operation.notes() > 0) {
             slowest[bucket] = Math.max(slowest[bucket], event.time() - operation.invokeTime());
+        }
+        if (operation.notes() > 0 && event.type() == EventType.OK) {
+            int due = (int) Math.max(0, Math.min(bucket, (operation.dueNanos() - from) / step));
+            latencies
+                    .computeIfAbsent(due, unused -> SendSlots.newHistogram())
+                    .recordValueWithCount(Math.max(0, event.time() - operation.dueNanos()) / 1000, operation.notes());
         }
         for (int i = 0; i < event.sends() && event.type() == EventType.OK; i++) {
             PartitionSeries partition = partition(event.sendPartition(i));
@@ -225,10 +238,19 @@ final class ReportSeries implements HistoryVisitor {
         json.put("step", step / 1e6);
         json.put("counts", counts);
         json.put("slowest", Arrays.stream(slowest).mapToDouble(ReportSeries::ms).toArray());
+        json.put("quantiles", Map.of("p50", quantile(Percentile.P50), "p99", quantile(Percentile.P99)));
         json.put("partitions", partitions.keySet().stream().map(this::json).toList());
         json.put("nodes", nodes.views(index.cluster().faults().all(), to));
         json.put("instances", NodeStates.instances(index.cluster().application(), to));
         return json;
+    }
+
+    /** Returns a percentile of the latency in each bucket, or -1. */
+    private double[] quantile(Percentile percentile) {
+        return IntStream.range(0, buckets)
+                .mapToObj(latencies::get)
+                .mapToDouble(sends -> sends == null ? -1 : ms(1000 * sends.getValueAtPercentile(percentile.percent())))
+                .toArray();
     }
 
     private Map<String, Object> json(String partition) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the protocol trace once for the HTML report, for both the sequence diagram and the view of the followers. */
@@ -26,6 +27,7 @@ final class ReportTrace {
     private final FollowerFetching fetching;
     private final Map<Long, PairedMessage> unanswered = new LinkedHashMap<>();
     private final Map<Long, PairedMessage> held = new LinkedHashMap<>();
+    private Supplier<TraceSummary> reading = TraceFile.none()::summary;
     private long gaps;
 
     /**
@@ -57,11 +59,16 @@ final class ReportTrace {
         return Map.of("diagram", diagram.json(), "fetching", fetching.json());
     }
 
-    /** Reads the trace into both views. A damaged trace is shown up to the damage. */
-    Notes read(TraceFile trace) {
+    /** Passes the next read of a trace to both views. */
+    void follow(TraceFile trace) {
+        reading = trace.readLater(this::accept);
+    }
+
+    /** Completes the read. A damaged trace is shown up to the damage. */
+    Notes read() {
         TraceSummary summary;
         try {
-            summary = trace.read(this::accept);
+            summary = reading.get();
         } catch (HistoryException e) {
             return notes("", List.of("The protocol trace cannot be read to its end: " + e.getMessage() + "."));
         }

@@ -14,16 +14,18 @@ import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.read.HistoryReader;
-import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
+import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.GuaranteeResult;
+import io.sunder.histories.verdict.ImpactText;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.ByteArrayOutputStream;
@@ -74,7 +76,7 @@ public final class RunReport {
 
     private final Verdict verdict;
     private final HistoryIndex index;
-    private final TraceFile traceFile;
+
     private final Optional<Path> run;
     private final BrokerLogs logs;
     /** Sorted by decreasing severity. */
@@ -94,39 +96,24 @@ public final class RunReport {
             List<ViolationGroup> signatures,
             Path history,
             Optional<Path> run,
-            BrokerLogs logs) {
+            BrokerLogs logs,
+            ReportPreparation preparation) {
         this.logs = logs;
         this.verdict = checked.verdict();
         this.index = checked.history();
-        this.traceFile = checked.trace();
+
         this.run = run;
         this.signatures = signatures;
         this.simulation =
                 run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
-        findings = verdict.findings().stream()
-                .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
-                .toList();
+        findings = bySeverity(verdict);
         faults = ReportFault.all(index);
-        Set<String> all = new LinkedHashSet<>();
-        verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
-        all.addAll(findings.stream()
-                .filter(found -> !found.kind().concernsNode())
-                .flatMap(found -> found.extents().stream())
-                .map(Extent::partition)
-                .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))
-                .toList());
-        IntStream.range(0, index.partitionCount())
-                .mapToObj(partition -> index.partition(partition).name())
-                .sorted()
-                .forEach(all::add);
-        all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
-        all.addAll(index.cluster().partitionsOf("__transaction_state"));
-        all.addAll(logs.partitions());
-        partitions = all.stream().limit(MAX_PARTITIONS).toList();
+        Set<String> all = partitions(verdict, index, logs);
+        partitions = shown(all);
         records = new ReportRecords(checked, findings);
         series = new ReportSeries(index, partitions, records, logs);
         HistoryReader.read(history, index.partitionIds(), index.values(), series);
-        trace = ReportTrace.of(verdict, partitions, index.times().lastTime());
+        trace = preparation.view(verdict, partitions, index, checked.trace());
         omissions.addAll(records.omissions());
         if (partitions.size() < all.size()) {
             omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
@@ -134,26 +121,70 @@ public final class RunReport {
         }
     }
 
+    private static List<Findings> bySeverity(Verdict verdict) {
+        return verdict.findings().stream()
+                .sorted(Comparator.comparing(Findings::anomalyClass).reversed())
+                .toList();
+    }
+
+    /** Returns all partitions: that of the cause, those with findings, and the others in the order of their numbers. */
+    static Set<String> partitions(Verdict verdict, HistoryIndex index, BrokerLogs logs) {
+        Set<String> all = new LinkedHashSet<>();
+        verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
+        all.addAll(bySeverity(verdict).stream()
+                .filter(found -> !found.kind().concernsNode())
+                .flatMap(found -> found.extents().stream())
+                .map(Extent::partition)
+                .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))
+                .toList());
+        IntStream.range(0, index.partitionCount())
+                .mapToObj(partition -> index.partition(partition).name())
+                .sorted(Comparator.comparing(PartitionName::topicOf)
+                        .thenComparingInt(String::length)
+                        .thenComparing(Comparator.naturalOrder()))
+                .forEach(all::add);
+        all.addAll(index.cluster().partitionsOf("__consumer_offsets"));
+        all.addAll(index.cluster().partitionsOf("__transaction_state"));
+        all.addAll(logs.partitions());
+        return all;
+    }
+
+    static List<String> shown(Set<String> partitions) {
+        return partitions.stream().limit(MAX_PARTITIONS).toList();
+    }
+
     /**
      * Renders the report, which takes one more pass over the history.
      *
      * @param checked the result of checking the history
+     * @param preparation may have followed that check
      * @param run the run directory with its evidence, or empty for a standalone history
      * @param logs further server logs to show
      * @param directory the directory that will contain the report, for relative links
      * @throws IOException if the evidence cannot be read
      */
-    public static String of(CheckedHistory checked, Path history, Optional<Path> run, BrokerLogs logs, Path directory)
+    public static String of(
+            CheckedHistory checked,
+            ReportPreparation preparation,
+            Path history,
+            Optional<Path> run,
+            BrokerLogs logs,
+            Path directory)
             throws IOException {
-        return new RunReport(checked, Signatures.of(checked, run), history, run, logs)
+        return new RunReport(checked, Signatures.of(checked, run), history, run, logs, preparation)
                 .render(history, directory.toRealPath());
     }
 
     /** Renders the report without further logs, for a caller that has derived the signatures. */
     public static String of(
-            CheckedHistory checked, List<ViolationGroup> signatures, Path history, Optional<Path> run, Path directory)
+            CheckedHistory checked,
+            ReportPreparation preparation,
+            List<ViolationGroup> signatures,
+            Path history,
+            Optional<Path> run,
+            Path directory)
             throws IOException {
-        return new RunReport(checked, signatures, history, run, BrokerLogs.NONE)
+        return new RunReport(checked, signatures, history, run, BrokerLogs.NONE, preparation)
                 .render(history, directory.toRealPath());
     }
 
@@ -174,7 +205,10 @@ public final class RunReport {
                 .limit(1);
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
-        List<Outage> outages = Outage.all(verdict, faults, series);
+        List<Outage> outages = Outage.all(verdict, faults, index);
+        if (outages.size() == Outage.MAX_LISTED) {
+            omissions.add("Only the longest " + HtmlTemplates.grouped(Outage.MAX_LISTED) + " outages are listed.");
+        }
         var longestOutage = outages.stream().max(Comparator.comparingDouble(outage -> outage.to() - outage.from()));
 
         Map<String, Object> model = new HashMap<>();
@@ -206,6 +240,9 @@ public final class RunReport {
         model.put("operations", operations.toList());
         model.put("faults", faults);
         model.put("outages", outages);
+        model.put("impactColumns", ImpactText.COLUMNS);
+        model.put("impacts", verdict.impacts().stream().map(ImpactText::cells).toList());
+        model.put("impactNote", verdict.isSimulated() ? " The " + FaultImpact.SIMULATED + "." : "");
         model.put("longest", longestOutage.stream().toList());
         model.put("tables", tables());
         String subject = HtmlTemplates.shellQuote(
@@ -214,7 +251,7 @@ public final class RunReport {
         model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
         model.put("commands", commands());
         model.put("files", files(history, directory));
-        model.put("trace", trace.read(traceFile));
+        model.put("trace", trace.read());
         model.put("data", data(outages));
         model.put("thinned", omissions);
         model.put("runStyle", HtmlTemplates.chartLibrary("dist/uPlot.min.css") + concatenate(STYLES));

@@ -11,6 +11,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.RiskySetting;
@@ -19,10 +20,12 @@ import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Summarizes a verdict for the terminal: what happened, why, the guarantees, and what was tested. {@link VerdictText} has the rest. */
 public final class TerminalVerdict {
@@ -31,6 +34,7 @@ public final class TerminalVerdict {
     private static final int MAX_EVIDENCE = 3;
     private static final int MAX_UNCHECKED = 3;
     private static final int MAX_CLEANED_TOPICS = 2;
+    private static final int MAX_COSTS = 2;
 
     private TerminalVerdict() {}
 
@@ -70,10 +74,40 @@ public final class TerminalVerdict {
         // The cause of a broker's violation matters more than the number of operations.
         boolean secondary =
                 verdict.outcome() == Outcome.INVALID && verdict.application().isEmpty();
+        addCosts(summary, verdict, secondary ? Rank.OPTIONAL : Rank.IMPORTANT);
         summary.add(secondary ? Rank.OPTIONAL : Rank.IMPORTANT, "workload", workload(verdict));
         summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
         verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
         return summary;
+    }
+
+    /** Adds the costliest faults, and the time without faults for comparison. An application's sends are not recorded. */
+    private static void addCosts(TerminalSummary summary, Verdict verdict, Rank first) {
+        List<FaultImpact> rows = verdict.application().isPresent() ? List.of() : verdict.impacts();
+        List<FaultImpact> costliest = rows.stream()
+                .filter(row -> !row.faults().isEmpty())
+                .sorted(Comparator.comparingDouble(FaultImpact::costMs).reversed())
+                .limit(MAX_COSTS)
+                .toList();
+        List<String> texts = Stream.concat(
+                        costliest.stream(),
+                        rows.stream()
+                                .filter(row ->
+                                        row.faults().isEmpty() && row.latency().isPresent()))
+                .map(TerminalVerdict::describe)
+                .toList();
+        for (int i = 0; i < texts.size(); i++) {
+            String caveat = i == 0 && verdict.isSimulated() ? " (" + FaultImpact.SIMULATED + ")" : "";
+            summary.add(i == 0 ? first : Rank.OPTIONAL, "cost", texts.get(i) + caveat);
+        }
+    }
+
+    private static String describe(FaultImpact row) {
+        return row.label() + ": " + row.describe()
+                + row.longestOutage()
+                        .flatMap(FaultImpact.Downtime::reason)
+                        .map(reason -> "; " + reason)
+                        .orElse("");
     }
 
     private static void addClients(TerminalSummary summary, ClientCoverage coverage, Verdict verdict) {

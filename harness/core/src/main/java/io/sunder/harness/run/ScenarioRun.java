@@ -28,12 +28,11 @@ import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunHeader;
 import io.sunder.harness.run.plan.RunProvenance;
+import io.sunder.harness.run.plan.RunWorkload;
 import io.sunder.harness.run.plan.TopicContracts;
 import io.sunder.harness.run.plan.UncheckedRun;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
@@ -48,8 +47,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One execution of a scenario. It starts a cluster behind links, records the {@link WorkloadPhase} and checks the history.
- * It ends with the verdict; its caller diagnoses and reports. All processes that it started have stopped when it returns.
+ * One execution of a scenario. It starts a cluster behind links, and records the {@link WorkloadPhase}. Its caller
+ * checks, diagnoses and reports. All processes that it started have stopped when it returns.
  *
  * @param written the scenario before its random faults were drawn
  * @param keepTopics whether the topics that the run creates stay in an existing cluster
@@ -60,12 +59,12 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
     private static final Duration LOG_POLL_INTERVAL = Duration.ofMillis(250);
 
     /**
-     * Records the history, and checks it.
+     * Records the history.
      *
      * @throws RunException if the harness fails
      * @throws StoppedException if a stop was requested before the workload started
      */
-    public CheckedHistory execute(RunListener listener) throws InterruptedException {
+    public void execute(RunListener listener) throws InterruptedException {
         boolean inWorker = run.settings().runtime().runsInWorker();
         run.directory().showLive(List.of(inWorker ? "simulating" : "starting the cluster"));
         try {
@@ -78,8 +77,6 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         } finally {
             run.directory().endLive();
         }
-        run.console().progress("checking the history");
-        return HistoryCheck.examine(run.directory().history());
     }
 
     /** Starts a cluster, records the history of the scenario on it, and stops it. */
@@ -124,8 +121,12 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         try (RunClients clients = new RunClients(run);
                 ClusterAdmin admin = new ClusterAdmin(bed.brokers());
                 ControllerObserver controller = new ControllerObserver(bed.cluster());
-                Observer observer =
-                        new Observer(bed.brokers(), target.recoveryCriterion(), watched, run.clock()::nanoTime)) {
+                Observer observer = new Observer(
+                        bed.brokers(),
+                        target.recoveryCriterion(),
+                        watched,
+                        RunWorkload.pollRate(scenario),
+                        run.clock()::nanoTime)) {
             recordHistory(new TopicSetup(run, bed, admin, topics, observer), clients, controller, listener);
         } finally {
             if (target.existingCluster().isPresent() && !keepTopics) {
@@ -184,7 +185,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
     /** Starts recording leaders, ISRs, replica offsets and server logs in the background. */
     private ServerLogs recordClusterState(TestBed bed, Observer observer, Runnable pollController, RunJournal journal) {
         pollController.run(); // the initial states precede all operations
-        observer.repeat(ControllerObserver.INTERVAL, pollController);
+        observer.repeat(RunWorkload.pollRate(run.scenario()).interval(ControllerObserver.INTERVAL), pollController);
         observer.recordMetadata(journal);
         observer.recordReplicas(run.scenario().plannedPartitions(), journal);
         if (bed.cluster().logDirs().areSeveral()) {

@@ -13,6 +13,7 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
+import io.sunder.harness.run.plan.JvmSizing;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.UncheckedRun;
@@ -178,8 +179,11 @@ public final class SimulatedRun {
 
     private static WorkerTask task(
             RunContext run, WorkerInstallation installation, List<String> ofApplication, List<Path> inputs) {
+        JvmSizing sizing = new JvmSizing(run.scenario());
+        WorkerTuning compilers = sizing.isLargeSimulation() ? WorkerTuning.MANY_SIMULATIONS : tuning;
         List<String> options =
-                new ArrayList<>(tuning.jvmOptions(run.settings().cluster().targets()));
+                new ArrayList<>(compilers.jvmOptions(run.settings().cluster().targets()));
+        options.addAll(sizing.workerOptions());
         options.addAll(ofApplication);
         options.addAll(run.settings().jvmOptions());
         options.remove(InstrumentedJar.OPTION); // it is part of the request

@@ -12,11 +12,13 @@ import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.plan.ClientChoice;
+import io.sunder.harness.run.plan.JvmSizing;
 import io.sunder.harness.run.plan.MetadataLevel;
 import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.TopicRules;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.NodeJvm;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
@@ -82,8 +84,23 @@ public final class Validation {
         }
     }
 
+    private static void requireLimitsCheckable(Scenario scenario) {
+        if (scenario.limits().maxUnavailable().isPresent()
+                && scenario.workload().get(Workload.CONSUMER_RATE) > 0) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "'max-unavailable' also limits the read delay, which 'consumer-rate' causes by itself; remove one of them");
+        }
+        if (!scenario.limits().maxSendLatency().isEmpty() && scenario.instances() > 0) {
+            throw new ScenarioException(
+                    scenario.name(),
+                    "'max-send-latency' cannot be checked: the sends of an application are not recorded");
+        }
+    }
+
     static void require(Scenario scenario, Capabilities cluster) {
         requireClaimCheckable(scenario);
+        requireLimitsCheckable(scenario);
         List<Mismatch> found = new ArrayList<>(ofCluster(scenario, cluster));
         found.addAll(new RunParts().validate(scenario, cluster));
         found.addAll(ofFaults(scenario, cluster));
@@ -151,6 +168,12 @@ public final class Validation {
         if (!settings.security().equals(Security.NONE) && !cluster.has(Capability.MANAGED_KAFKA)) {
             found.add(new Mismatch("its 'security' needs " + Capability.MANAGED_KAFKA.description()));
         }
+        if (!settings.jvm().equals(NodeJvm.DEFAULT) && target.jvm().isEmpty()) {
+            found.add(new Mismatch("its 'jvm' needs a target whose JVMs Sunder starts"));
+        } else if (cluster.has(Capability.SIMULATED_MACHINES)
+                && settings.jvm().heapMb().orElse(JvmSizing.SMALL_HEAP_MB) < JvmSizing.SMALL_HEAP_MB) {
+            found.add(new Mismatch("simulated nodes share one heap, so 'heap-mb' can only enlarge it"));
+        }
         if (target.existingCluster().isEmpty() && scenario.topics().stream().anyMatch(TopicSpec::existing)) {
             found.add(new Mismatch("topics with 'existing: true' require an existing cluster"));
         }
@@ -199,8 +222,10 @@ public final class Validation {
         if (cluster.target().jvm().isEmpty()) {
             return Optional.of("Sunder cannot read this target's metadata log; wait for a request or a response");
         }
-        return cluster.combinedNodes() > 0 && event.maxWait().isEmpty()
-                ? Optional.of("the trace has no changes of the metadata on combined nodes; wait for a request")
+        return cluster.combinedNodes() > 0
+                        && scenario.cluster().brokers() == 1
+                        && event.maxWait().isEmpty()
+                ? Optional.of("no link carries the metadata of a single combined node; wait for a request")
                 : Optional.empty();
     }
 }

@@ -17,6 +17,7 @@ import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.Percentile;
 import io.sunder.workloads.application.Input;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -80,11 +81,12 @@ public record Scenario(
             Map<String, String> images,
             Map<String, Integer> features,
             Defaults defaults,
-            Security security) {
+            Security security,
+            NodeJvm jvm) {
         /** Creates settings with the release's default feature levels, and with Sunder's timeouts. */
         public ClusterSettings(
                 int brokers, int controllers, Map<String, String> properties, Map<String, String> images) {
-            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER, Security.NONE);
+            this(brokers, controllers, properties, images, Map.of(), Defaults.SUNDER, Security.NONE, NodeJvm.DEFAULT);
         }
 
         public ClusterSettings {
@@ -106,7 +108,7 @@ public record Scenario(
 
         /** Returns a copy with another number of controllers. */
         public ClusterSettings withControllers(int count) {
-            return new ClusterSettings(brokers, count, properties, images, features, defaults, security);
+            return new ClusterSettings(brokers, count, properties, images, features, defaults, security, jvm);
         }
 
         /** Returns the internal topics that the nodes use, followed by those of a workload's coordinators. */
@@ -117,29 +119,29 @@ public record Scenario(
 
         /** Returns a copy with another number of brokers. */
         public ClusterSettings withBrokers(int count) {
-            return new ClusterSettings(count, controllers, properties, images, features, defaults, security);
+            return new ClusterSettings(count, controllers, properties, images, features, defaults, security, jvm);
         }
 
         /** Returns a copy with the default level of every feature. */
         public ClusterSettings withoutFeatures() {
-            return new ClusterSettings(brokers, controllers, properties, images, Map.of(), defaults, security);
+            return new ClusterSettings(brokers, controllers, properties, images, Map.of(), defaults, security, jvm);
         }
 
         /** Returns a copy with the level of one feature. */
         public ClusterSettings withFeature(String name, int level) {
             Map<String, Integer> levels = new HashMap<>(features);
             levels.put(name, level);
-            return new ClusterSettings(brokers, controllers, properties, images, levels, defaults, security);
+            return new ClusterSettings(brokers, controllers, properties, images, levels, defaults, security, jvm);
         }
 
         /** Returns a copy with other TLS and SASL. */
         public ClusterSettings withSecurity(Security chosen) {
-            return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen);
+            return new ClusterSettings(brokers, controllers, properties, images, features, defaults, chosen, jvm);
         }
 
         /** Returns a copy with other node properties. */
         public ClusterSettings withProperties(Map<String, String> newProperties) {
-            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security);
+            return new ClusterSettings(brokers, controllers, newProperties, images, features, defaults, security, jvm);
         }
 
         /** Returns a copy with additional node properties, which override those of the same name or meaning. */
@@ -162,6 +164,7 @@ public record Scenario(
      * @param minAcknowledged the number of acknowledged sends below which the verdict is unknown
      * @param unavailable the minimum gap between a partition's acknowledgements that is reported as unavailability
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
+     * @param maxSendLatency the latencies of sends above which the run fails
      * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
      * @param allowLostEvidence whether the run can be valid although a check lost its evidence
      */
@@ -172,10 +175,11 @@ public record Scenario(
             int minAcknowledged,
             Duration unavailable,
             Optional<Duration> maxUnavailable,
+            Map<Percentile, Duration> maxSendLatency,
             int traceMb,
             boolean allowLostEvidence) {
-        /** The default of {@code trace-limit-mb}: about a million messages. */
-        public static final int DEFAULT_TRACE_MB = 32;
+        /** The {@code traceMb} of a trace that only the free disk limits. */
+        public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
 
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
@@ -186,6 +190,7 @@ public record Scenario(
                     minAcknowledged,
                     unavailable,
                     maxUnavailable,
+                    maxSendLatency,
                     traceMb,
                     allowLostEvidence);
         }
@@ -199,6 +204,7 @@ public record Scenario(
                     minAcknowledged,
                     unavailable,
                     maxUnavailable,
+                    maxSendLatency,
                     traceMb,
                     allowLostEvidence);
         }

@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.Percentile;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.io.IOException;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys. */
 public final class ScenarioFile {
@@ -160,7 +163,9 @@ public final class ScenarioFile {
                 errors.read(() -> strings(file.find("images"))).orElse(Map.of()),
                 errors.read(() -> features(file)).orElse(Map.of()),
                 errors.read(() -> file.constant("defaults", Defaults.class)).orElse(Defaults.SUNDER),
-                errors.read(() -> security(file)).orElse(Security.NONE));
+                errors.read(() -> security(file)).orElse(Security.NONE),
+                errors.read(() -> file.find("jvm").map(NodeJvm::parse).orElse(NodeJvm.DEFAULT))
+                        .orElse(NodeJvm.DEFAULT));
     }
 
     private static Security security(Entries file) {
@@ -199,7 +204,18 @@ public final class ScenarioFile {
                 file.integer("min-acknowledged"),
                 file.duration("unavailable-limit"),
                 file.find("max-unavailable").map(YamlValue::duration),
-                file.integer("trace-limit-mb"),
+                file.find("max-send-latency").map(ScenarioFile::latencies).orElse(Map.of()),
+                file.find("trace-limit-mb").isPresent()
+                        ? file.integer("trace-limit-mb")
+                        : Scenario.Limits.UNLIMITED_TRACE,
                 file.find("allow-lost-evidence").map(YamlValue::bool).orElse(false));
+    }
+
+    private static Map<Percentile, Duration> latencies(YamlValue value) {
+        Entries keys = ScenarioSyntax.LATENCIES.entries(value);
+        return Stream.of(Percentile.values())
+                .filter(percentile -> keys.has(percentile.json()))
+                .collect(Collectors.toUnmodifiableMap(
+                        percentile -> percentile, percentile -> keys.duration(percentile.json())));
     }
 }

@@ -17,6 +17,7 @@ import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.Percentile;
 import java.util.stream.Stream;
 
 /** The keys of a scenario file. {@link ScenarioFile} reads them, and editors get them as a JSON Schema. */
@@ -63,6 +64,13 @@ public final class ScenarioSyntax {
                     .orElse(Security.Sasl.NONE)
                     .withSynonyms("mechanism"));
 
+    static final MappingSyntax LATENCIES = MappingSyntax.of(Stream.of(Percentile.values())
+            .map(percentile -> key(
+                    percentile.json(),
+                    ScalarSyntax.DURATION,
+                    "The latency that " + percentile.percent() + " % of the sends must meet."))
+            .toList());
+
     static final MappingSyntax FILE = MappingSyntax.of(
             key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
                     .required(),
@@ -95,6 +103,8 @@ public final class ScenarioSyntax {
                     "Feature levels of Kafka, as in {transaction.version: 1}."),
             key("security", SECURITY, "TLS and SASL, with a generated certificate and passwords.")
                     .withSynonyms("tls", "ssl", "sasl"),
+            key("jvm", NodeJvm.SYNTAX, "The heap and the options of the nodes' JVMs.")
+                    .withSynonyms("heap", "jvm-options"),
             key("images", IMAGES, "The images for --runtime docker."),
             key(
                     "topics",
@@ -124,10 +134,13 @@ public final class ScenarioSyntax {
                     ScalarSyntax.DURATION,
                     "A longer gap between acknowledgements, or a longer read delay, fails the run."),
             key(
-                            "trace-limit-mb",
-                            ScalarSyntax.integer(0, Integer.MAX_VALUE),
-                            "The maximum size of the protocol trace on disk. With 0, no trace is recorded.")
-                    .orElse(Scenario.Limits.DEFAULT_TRACE_MB),
+                    "max-send-latency",
+                    LATENCIES,
+                    "Higher percentiles of the latency of sends fail the run, as in {p99: 500ms}."),
+            key(
+                    "trace-limit-mb",
+                    ScalarSyntax.integer(0, Integer.MAX_VALUE),
+                    "The maximum size of the protocol trace; by default, only the free disk limits it. With 0, no trace is recorded."),
             key(
                             "allow-lost-evidence",
                             ScalarSyntax.BOOLEAN,

@@ -1,14 +1,18 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.histories.history.Percentile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -81,6 +85,8 @@ public final class ScenarioWriter {
                 "security",
                 YamlMapping.unless(Security.NONE, cluster.security())
                         .map(security -> YamlMapping.of("tls", security.tls(), "sasl", security.sasl())),
+                "jvm",
+                YamlMapping.unless(NodeJvm.DEFAULT, cluster.jvm()).map(NodeJvm::yaml),
                 "images",
                 sorted(cluster.images()),
                 "features",
@@ -101,8 +107,10 @@ public final class ScenarioWriter {
                 limits.unavailable(),
                 "max-unavailable",
                 limits.maxUnavailable(),
+                "max-send-latency",
+                latencies(limits.maxSendLatency()),
                 "trace-limit-mb",
-                YamlMapping.unless(Scenario.Limits.DEFAULT_TRACE_MB, limits.traceMb()),
+                YamlMapping.unless(Scenario.Limits.UNLIMITED_TRACE, limits.traceMb()),
                 "allow-lost-evidence",
                 YamlMapping.unless(false, limits.allowLostEvidence()),
                 "seed",
@@ -120,5 +128,11 @@ public final class ScenarioWriter {
     /** Sorts the entries so that equal scenarios are written identically. An empty map is omitted. */
     private static Optional<Map<String, ?>> sorted(Map<String, ?> values) {
         return values.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(values));
+    }
+
+    private static Optional<Map<String, ?>> latencies(Map<Percentile, Duration> limits) {
+        return sorted(limits.entrySet().stream()
+                .collect(Collectors.toMap(
+                        limit -> limit.getKey().json(), limit -> DurationText.format(limit.getValue()))));
     }
 }

@@ -95,6 +95,11 @@ final class WorkloadParser {
             throw Objects.requireNonNull(entries.get(Workload.PRODUCER_ACKS.key()))
                     .error("conflicts with 'acks' in 'producer', which applies to all producers");
         }
+        int maxRecordSize = settings.get(Workload.MAX_RECORD_SIZE);
+        if (maxRecordSize > 0 && maxRecordSize < settings.get(Workload.RECORD_SIZE)) {
+            throw Objects.requireNonNull(entries.get(Workload.MAX_RECORD_SIZE.key()))
+                    .error("must be at least the record-size, " + settings.get(Workload.RECORD_SIZE));
+        }
         requireConsistentMembers(settings, entries);
         // Prevents a deliberate client error from being mistaken for a broker bug.
         if (settings.kind().mistake(settings).filter(Mistake::makesRunsInvalid).isPresent()

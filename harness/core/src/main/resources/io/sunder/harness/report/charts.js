@@ -9,6 +9,15 @@ report.tab('charts', () => {
 
 const describeLoss = ({first, last}) => first === last ? `offset ${first} lost` : `offsets ${first}-${last} lost`;
 
+/** Returns the options of a logarithmic axis for latencies in milliseconds. */
+function latencyAxis(values) {
+  const highest = 10 ** Math.ceil(Math.log10(Math.max(10, ...values)));
+  return {
+    scale: {distr: 3, range: () => [0.1, highest]},
+    axis: {splits: () => [1, 10, 100, 1e3, 1e4, 1e5, 1e6].filter(ms => ms <= highest), filter: (_, splits) => splits},
+  };
+}
+
 class Charts {
   constructor(root) {
     Object.assign(this, {root, charts: []});
@@ -24,6 +33,7 @@ class Charts {
     byId('near').parentNode.hidden = true;
     if (partition?.offsets.length) this.offsets(partition);
     if (report.data.onlyLogsHaveTimes) return this.zoom();
+    this.quantiles(times);
     this.latencies(times);
     const rates = [['ok', 'acknowledged', 'good'], ['read', 'read', 'b1'], ['info', 'outcome unknown', 'warn'], ['fail', 'failed', 'faint']];
     this.chart('Records per second', 110, [times, ...rates.map(([name]) => counts[name].map(count => count * 1000 / step))],
@@ -39,12 +49,31 @@ class Charts {
     this.charts.forEach(chart => chart.redraw(false));
   }
 
+  quantiles(times) {
+    const {p50, p99} = report.data.quantiles;
+    const chart = this.chart('Quantiles of send latency in ms, by due time; faults are shaded', 150,
+      [times, ...[p50, p99].map(series => series.map(ms => ms < 0 ? null : Math.max(0.1, ms)))],
+      [{label: 'median', colour: 'b0', width: 2}, {label: '99th percentile', colour: 'b1'}],
+      {...latencyAxis(p99), draw: drawn => this.shadeFaults(drawn)});
+    chart.root.id = 'quantiles';
+  }
+
+  shadeFaults(chart) {
+    const {ctx, bbox} = chart;
+    const x = time => Math.max(bbox.left, Math.min(bbox.left + bbox.width, chart.valToPos(time, 'x', true)));
+    ctx.save();
+    ctx.globalAlpha = 0.15;
+    for (const {from, to, category} of report.data.faults.filter(fault => fault.to >= report.selection.from && fault.from <= report.selection.to)) {
+      ctx.fillStyle = cssValue(category);
+      ctx.fillRect(x(from), bbox.top, Math.max(2 * devicePixelRatio, x(to) - x(from)), bbox.height);
+    }
+    ctx.restore();
+  }
+
   latencies(times) {
-    const highest = 10 ** Math.ceil(Math.log10(Math.max(10, ...report.data.slowest)));
     const chart = this.chart('Send latency in ms, by completion time', 150, [times, report.data.slowest.map(ms => ms || null)],
       [{label: 'slowest', colour: 'rule'}], {
-        scale: {distr: 3, range: () => [0.1, highest]},
-        axis: {splits: () => [1, 10, 100, 1e3, 1e4, 1e5, 1e6].filter(ms => ms <= highest), filter: (_, splits) => splits},
+        ...latencyAxis(report.data.slowest),
         keys: [['acknowledged', 'dot'], ['failed or unknown', 'faint'], ['allowed anomaly', 'warn'], ['violation', 'bad']],
         draw: drawn => this.drawDots(drawn),
       });

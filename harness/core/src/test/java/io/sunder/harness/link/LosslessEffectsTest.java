@@ -82,6 +82,22 @@ class LosslessEffectsTest {
         EchoLink.roundTrip(established, "and on it goes");
     }
 
+    @Test
+    void lostPacketsArriveAfterTheRetransmissionTimeout() throws IOException {
+        AppliedEffect loss = link.apply(new PacketLoss(30), Direction.REQUEST);
+        long start = System.nanoTime();
+
+        for (int i = 0; i < 100 && loss.witness().isEmpty(); i++) {
+            start = System.nanoTime();
+            EchoLink.roundTrip(established, "packet " + i);
+        }
+
+        assertEquals(Optional.of("retransmissions delayed 1 connection"), loss.witness());
+        Timing.assertAtLeast(Duration.ofMillis(200), start);
+        loss.heal();
+        EchoLink.roundTrip(established, "and on it goes");
+    }
+
     @ParameterizedTest
     @EnumSource
     void throttleLimitsTheRate(Direction direction) throws Exception {
@@ -151,6 +167,7 @@ class LosslessEffectsTest {
                 new Stall(),
                 new Delay(Duration.ofMillis(20), Duration.ofMillis(20)),
                 new Throttle(20_000),
+                new PacketLoss(20),
                 new SmallSegments(5_000, 4_000, Duration.ofNanos(20_000)),
                 new SlowClose(Duration.ofMillis(10)));
     }

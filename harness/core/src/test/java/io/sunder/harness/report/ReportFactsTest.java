@@ -32,7 +32,7 @@ class ReportFactsTest {
     void render() throws IOException {
         var checked = HistoryCheck.examine(HISTORY);
         index = checked.history();
-        page = RunReport.of(checked, HISTORY, Optional.empty(), BrokerLogs.NONE, Path.of("."));
+        page = RunReport.of(checked, new ReportPreparation(), HISTORY, Optional.empty(), BrokerLogs.NONE, Path.of("."));
         data = JsonMapper.shared()
                 .readTree(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder()
                         .decode(page.split("id=\"data\" type=\"application/gzip\">", -1)[1]

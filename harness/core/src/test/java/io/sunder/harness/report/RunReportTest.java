@@ -34,7 +34,13 @@ class RunReportTest {
     private Path folder;
 
     private String page(Path history) throws IOException {
-        return RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), BrokerLogs.NONE, folder);
+        return RunReport.of(
+                HistoryCheck.examine(history),
+                new ReportPreparation(),
+                history,
+                Optional.empty(),
+                BrokerLogs.NONE,
+                folder);
     }
 
     @Test

@@ -179,9 +179,9 @@ class SequenceDiagramTest {
     }
 
     private static List<String> warnings(TraceFile file) {
-        return reader(new SequenceDiagram(List.of(), List.of(), PARTITIONS, 100))
-                .read(file)
-                .warnings();
+        ReportTrace view = reader(new SequenceDiagram(List.of(), List.of(), PARTITIONS, 100));
+        view.follow(file);
+        return view.read().warnings();
     }
 
     @Test

@@ -44,7 +44,9 @@ public class ValidationTest {
             kafka         | faults: [{at: 1s, move-replicas: 1}]   | needs several log directories
             kafka         | faults: [{at: 1s, fail-log-dir: {nodes: 1, log-dir: a}}] | needs several log directories
             kfake         | faults: [{when: {event: election}, kill: 1}] | cannot read this target's metadata log
-            kafka         | properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | on combined nodes
+            kafka         | brokers: 1, properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | of a single combined node
+            tansu         | brokers: 1, jvm: {heap-mb: 64}         | whose JVMs Sunder starts
+            kafka         | max-unavailable: 5s, workload: {consumer-rate: 5} | 'consumer-rate' causes by itself
             target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
             kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
             target-broker | workload: {name: txn}                  | the workload txn needs transactions: use --target kafka

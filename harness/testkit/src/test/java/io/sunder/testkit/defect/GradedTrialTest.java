@@ -46,6 +46,7 @@ class GradedTrialTest {
                 base.findings(),
                 unknown,
                 base.faults(),
+                List.of(),
                 Map.of("orders-0", availability),
                 base.unavailableLimitMs(),
                 base.warnings(),

@@ -39,6 +39,7 @@ class MutatorsTest {
             Map.entry(
                     "hanging-transaction",
                     "needs minutes without a fault, or the brokers' responses; see ProgressTest"),
+            Map.entry("slow-sends", "needs a limit in the header; see FaultImpactTest"),
             Map.entry("unavailable", "needs a limit in the header; see ProgressTest"));
 
     @Test

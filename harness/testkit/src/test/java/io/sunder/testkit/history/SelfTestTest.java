@@ -53,6 +53,7 @@ class SelfTestTest {
                 findings,
                 verdict.unknown(),
                 verdict.faults(),
+                List.of(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),

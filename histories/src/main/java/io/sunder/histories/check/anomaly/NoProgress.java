@@ -77,7 +77,15 @@ public final class NoProgress {
                         .stableOffsets()
                         .orphanedOffsetsPartition()
                         .isPresent();
-        return blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : Ruling.FORBIDDEN;
+        return blocked ? partition.rules().commits().lossOfMarker(stall.lastEvent()) : ofOutage(partition.history());
+    }
+
+    private static Ruling ofOutage(HistoryIndex history) {
+        return history.cluster()
+                .incarnations()
+                .outOfMemory()
+                .map(Ruling::undecided)
+                .orElse(Ruling.FORBIDDEN);
     }
 
     /**
@@ -109,7 +117,7 @@ public final class NoProgress {
                         limitMs);
                 found.addAnomaly(
                         AnomalyKind.UNAVAILABLE,
-                        Ruling.FORBIDDEN,
+                        ofOutage(partition.history()),
                         () -> found.evidence(Event.UNKNOWN_OFFSET, Records.NONE, text, sendsOf(partition, window)));
             }
         }
@@ -132,7 +140,7 @@ public final class NoProgress {
                 int row = wait.row();
                 found.addAnomaly(
                         AnomalyKind.UNAVAILABLE,
-                        Ruling.FORBIDDEN,
+                        ofOutage(partition.history()),
                         () -> found.evidence(records.offset(row), row, text, records.completed(row), wait.pollEvent()));
             }
         }

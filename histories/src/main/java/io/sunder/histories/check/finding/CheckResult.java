@@ -1,10 +1,13 @@
 package io.sunder.histories.check.finding;
 
+import io.sunder.histories.check.index.FaultPeriods;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.DurabilitySettings;
+import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.GuaranteeText;
@@ -68,6 +71,7 @@ public record CheckResult(
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
      * @param lastReadNanos the time of the last read of a record that no final read has verified, if there is one
      * @param dumps present if the history has dumps of the partition's replicas
+     * @param impacts one for each period with an outage or a failed send that was written
      */
     public record PartitionSummary(
             String name,
@@ -77,7 +81,21 @@ public record CheckResult(
             Optional<Availability> availability,
             Optional<Long> cleanedRecords,
             Optional<Long> lastReadNanos,
-            Optional<DumpCoverage> dumps) {}
+            Optional<DumpCoverage> dumps,
+            List<PartitionImpact> impacts) {}
+
+    /**
+     * One partition's part of a {@link FaultImpact}.
+     *
+     * @param period the position among the {@link FaultPeriods}
+     * @param readingGroup the group that has waited during the read outage
+     */
+    public record PartitionImpact(
+            int period,
+            Optional<Downtime> writeOutage,
+            Optional<Downtime> readOutage,
+            Optional<String> readingGroup,
+            long writtenAnyway) {}
 
     /** Merges the results of different checkers, partitions or passes. Examples keep the order of the parts. */
     public static CheckResult merge(Collection<CheckResult> parts) {

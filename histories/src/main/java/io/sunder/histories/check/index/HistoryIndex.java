@@ -17,6 +17,7 @@ import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.ContractEvent;
+import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
@@ -28,6 +29,7 @@ import io.sunder.histories.history.read.ValueIds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** All data that the checkers need, collected in one pass over a history. The checkers do not modify it. */
 public final class HistoryIndex implements HistoryVisitor {
@@ -46,6 +49,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ValueIds values = new ValueIds();
     private final List<PartitionIndex> byPartition = new ArrayList<>();
 
+    private final Map<String, PartitionIndex> byName = new HashMap<>();
     private final EventTimes times = new EventTimes();
     private final ClusterTimeline cluster = new ClusterTimeline();
     private final Faults faults = cluster.faults();
@@ -55,6 +59,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private Optional<HistoryHeader> header = Optional.empty();
     private final Transactions transactions = new Transactions();
     private final Flushes flushes = new Flushes();
+    private final SendSlots sendSlots = new SendSlots();
     private final ExternalLogs externalLogs = new ExternalLogs();
     private final Groups groups = new Groups(this::partition, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
@@ -67,6 +72,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
+    private @Nullable FaultPeriods faultPeriods;
     private Claim claim;
 
     private HistoryIndex(Claim claim) {
@@ -138,6 +144,7 @@ public final class HistoryIndex implements HistoryVisitor {
         times.add(event.index(), event.time());
         if (event.kind().sends()) {
             sends.invoked(event, operation);
+            sendSlots.invoked(event);
 
         } else if (event.kind() == OperationKind.END_OFFSETS) {
             reads.invokedEndOffsets(event, operation);
@@ -156,6 +163,9 @@ public final class HistoryIndex implements HistoryVisitor {
                 int transaction =
                         transactions.isOpen(event.process()) ? transactions.completed(event, operation) : Records.NONE;
                 sends.completed(event, operation);
+                if (operation.notes() > 0) {
+                    sendSlots.completed(event, operation);
+                }
                 flushes.ended(operation);
                 reads.completedPolls(event, operation, transaction);
             }
@@ -197,6 +207,8 @@ public final class HistoryIndex implements HistoryVisitor {
         times.add(event.index(), event.time());
         if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
+            sendSlots.faultChanged(event, event.nemesis().orElseThrow() instanceof FaultEvent.Ended);
+            readDelays.faultChanged();
         }
         readDelays.setPauses(faults.notes().harnessPauses());
     }
@@ -207,6 +219,11 @@ public final class HistoryIndex implements HistoryVisitor {
         if (!externalLogs.onObserved(event)) {
             cluster.onObserved(event);
         }
+        if (cluster.recovery()
+                .filter(last -> last.reportEvent() == event.index())
+                .isPresent()) {
+            sendSlots.recovered(event);
+        }
     }
 
     @Override
@@ -214,6 +231,7 @@ public final class HistoryIndex implements HistoryVisitor {
         tally.neverCompleted(operation.kind(), operation.f());
         if (operation.kind().sends()) {
             sends.neverCompleted(operation);
+            sendSlots.failed(operation);
             flushes.ended(operation);
         }
         if (operation.kind() == OperationKind.POLL) {
@@ -224,9 +242,16 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the index of the partition with the given id. */
     public PartitionIndex partition(int id) {
         while (byPartition.size() <= id) {
-            byPartition.add(new PartitionIndex(partitionIds.name(byPartition.size())));
+            PartitionIndex added = new PartitionIndex(partitionIds.name(byPartition.size()));
+            byPartition.add(added);
+            byName.put(added.name(), added);
         }
         return byPartition.get(id);
+    }
+
+    /** Returns the index of the named partition, if the history has one. */
+    public Optional<PartitionIndex> partition(String name) {
+        return Optional.ofNullable(byName.get(name));
     }
 
     /** Returns the summary of reading the file. */
@@ -355,9 +380,9 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns whether a replica's log of the named partition was read from offset 0 between two events. */
     public boolean wasReplicaReadFully(String partition, int replica, long fromEvent, long toEvent) {
-        return byPartition.stream()
-                .anyMatch(index ->
-                        index.name().equals(partition) && index.replicas().wasReadFully(replica, fromEvent, toEvent));
+        return partition(partition)
+                .filter(index -> index.replicas().wasReadFully(replica, fromEvent, toEvent))
+                .isPresent();
     }
 
     /** Returns the final read of a partition, if there was one. */
@@ -389,6 +414,14 @@ public final class HistoryIndex implements HistoryVisitor {
      * for a record that the final read shows to be gone, or after a fault has deleted the topic.
      */
     public List<Wait> readDelays(int partition) {
+        Set<String> listed = new HashSet<>();
+        return readWaits(partition).stream()
+                .filter(wait -> listed.add(wait.consumer()))
+                .toList();
+    }
+
+    /** Like {@link #readDelays}, with the shorter waits of each consumer that were the longest around some fault. */
+    public List<Wait> readWaits(int partition) {
         PartitionIndex index = byPartition.get(partition);
         long finalReadEvent = finalRead(partition)
                 .filter(PartitionFinalRead::complete)
@@ -396,16 +429,15 @@ public final class HistoryIndex implements HistoryVisitor {
                 .orElse(Long.MIN_VALUE);
         long deletion = faults.topicDeletionEvent(index.name());
         long deletedNanos = deletion == EventIndex.NEVER ? Long.MAX_VALUE : times.time(deletion);
-        Set<String> listed = new HashSet<>();
         List<Wait> waits = new ArrayList<>();
         index.readDelays()
-                .forEach(delay -> delay.longest(
+                .forEach(delay -> delay.waits(
                                 row -> index.records().lastRead(row) > finalReadEvent,
                                 deletedNanos,
                                 readDelays.pauses())
-                        .ifPresent(waits::add));
+                        .forEach(waits::add));
         waits.sort(Comparator.comparingLong(Wait::nanos).reversed());
-        waits.removeIf(wait -> !listed.add(wait.consumer()));
+
         return waits;
     }
 
@@ -431,6 +463,17 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the stalls after the last heal that affect a partition. */
     public List<StalledService> stalls(int partition) {
         return stalls.getOrDefault(partition, List.of());
+    }
+
+    public SendSlots sendSlots() {
+        return sendSlots;
+    }
+
+    public synchronized FaultPeriods faultPeriods() {
+        if (faultPeriods == null) {
+            faultPeriods = new FaultPeriods(cluster);
+        }
+        return faultPeriods;
     }
 
     public OperationTally tally() {

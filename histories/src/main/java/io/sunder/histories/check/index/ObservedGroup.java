@@ -34,6 +34,11 @@ public final class ObservedGroup {
         changedAt = event;
     }
 
+    /** Returns the id of the group; empty if the history does not name it. */
+    public String name() {
+        return name;
+    }
+
     /** Returns {@code group NAME}, or {@code the group} if the history does not name it. */
     public String describe() {
         return name.isEmpty() ? "the group" : "group " + name;

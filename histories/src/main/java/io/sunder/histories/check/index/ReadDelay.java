@@ -5,7 +5,6 @@ import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.Event;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * Older records are a backlog: until the consumer has passed them, each poll that returns some restarts the wait.
  */
 public final class ReadDelay {
-    private final Supplier<String> consumer;
+    private final Waiter consumer;
     private final Records records;
     private final EventTimes times;
 
@@ -53,16 +52,22 @@ public final class ReadDelay {
     private long datedNanos;
 
     /**
+     * A consumer or a group.
+     *
+     * @param name most waits are discarded without it
+     */
+    public record Waiter(Supplier<String> name, Optional<ObservedGroup> group) {}
+
+    /**
      * One wait for a record.
      *
-     * @param name names the consumer; most waits are discarded without a name
      * @param pollEvent index of the last poll of the wait
      * @param nanos the length, without harness pauses
      */
-    public record Wait(Supplier<String> name, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
+    public record Wait(Waiter waiter, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
         /** Returns, for example, {@code consumer 4} or {@code group orders}. */
         public String consumer() {
-            return name.get();
+            return waiter.name().get();
         }
 
         public long millis() {
@@ -73,12 +78,12 @@ public final class ReadDelay {
         private Wait until(long limitNanos, List<HarnessPause> pauses) {
             long end = Math.min(toNanos, limitNanos);
             long length = end - fromNanos - SendWindows.pausedNanos(fromNanos, end, pauses);
-            return new Wait(name, row, pollEvent, fromNanos, end, length);
+            return new Wait(waiter, row, pollEvent, fromNanos, end, length);
         }
     }
 
     /** Starts a period with an event and at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
-    ReadDelay(Supplier<String> consumer, Records records, EventTimes times, long startOffset, long startEvent) {
+    ReadDelay(Waiter consumer, Records records, EventTimes times, long startOffset, long startEvent) {
         this.consumer = consumer;
         this.records = records;
         this.times = times;
@@ -156,6 +161,11 @@ public final class ReadDelay {
                 .orElse(0);
     }
 
+    /** Keeps a long wait from now on, even if an earlier one was longer. Another fault may be its cause. */
+    void faultChanged() {
+        longestNanos = Math.min(longestNanos, SendWindows.MIN_WINDOW_NANOS);
+    }
+
     /** Ends the period with the consumer's last poll. */
     void end(long pollEvent, long pollNanos) {
         endEvent = pollEvent;
@@ -163,12 +173,12 @@ public final class ReadDelay {
     }
 
     /**
-     * Returns the longest wait of an ended period, including that for a record which never arrived.
+     * Returns the waits of an ended period that were the longest so far, including that for a record which never arrived.
      *
      * @param exists whether a row is still in the log
      * @param deletedNanos the time at which the topic was deleted, or {@link Long#MAX_VALUE}
      */
-    Optional<Wait> longest(IntPredicate exists, long deletedNanos, List<HarnessPause> pauses) {
+    Stream<Wait> waits(IntPredicate exists, long deletedNanos, List<HarnessPause> pauses) {
         int awaited = nextOffset == Event.UNKNOWN_OFFSET
                 ? Records.NONE
                 : firstAcknowledged(
@@ -178,7 +188,6 @@ public final class ReadDelay {
                         waits.stream(),
                         awaited == Records.NONE ? Stream.empty() : Stream.of(waited(awaited, endEvent, endNanos)))
                 .map(wait -> wait.until(deletedNanos, pauses))
-                .filter(wait -> wait.nanos > 0)
-                .max(Comparator.comparingLong(Wait::nanos));
+                .filter(wait -> wait.nanos > 0);
     }
 }

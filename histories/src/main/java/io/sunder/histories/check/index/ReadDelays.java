@@ -13,8 +13,8 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,14 +31,14 @@ final class ReadDelays {
 
     /** A consumer with manual assignment, or a group. */
     final class Consumer {
-        private final Supplier<String> name;
+        private final ReadDelay.Waiter name;
 
         private final Int2ObjectOpenHashMap<ReadDelay> delays = new Int2ObjectOpenHashMap<>(0);
         private long lastPollEvent = Records.NONE;
         private long lastPollNanos;
         private long subscribedEvent = Long.MAX_VALUE;
 
-        private Consumer(Supplier<String> name) {
+        private Consumer(ReadDelay.Waiter name) {
             this.name = name;
         }
 
@@ -83,11 +83,12 @@ final class ReadDelays {
     Consumer consumer(long process) {
         ObservedGroup group = groups.any() ? groups.joinedBy(process).orElse(null) : null;
         if (group != null) {
-            return byGroup.computeIfAbsent(group, unused -> new Consumer(group::describe));
+            return byGroup.computeIfAbsent(
+                    group, unused -> new Consumer(new ReadDelay.Waiter(group::describe, Optional.of(group))));
         }
         Consumer consumer = byProcess.get(process);
         if (consumer == null) {
-            consumer = new Consumer(() -> CONSUMER.named(process));
+            consumer = new Consumer(new ReadDelay.Waiter(() -> CONSUMER.named(process), Optional.empty()));
             byProcess.put(process, consumer);
         }
         return consumer;
@@ -116,6 +117,10 @@ final class ReadDelays {
                 group.start(event.partition(i), event.endOffset(i), event.index());
             }
         }
+    }
+
+    void faultChanged() {
+        consumers().forEach(consumer -> consumer.delays.values().forEach(ReadDelay::faultChanged));
     }
 
     /** Returns the harness pauses that have been recorded so far. */

@@ -3,6 +3,8 @@ package io.sunder.histories.check.index;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.verdict.Verdict.Availability;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,9 +21,7 @@ public final class SendWindows {
     private static final long CLIENT_RECOVERY_NANOS = 10_000_000_000L;
 
     /** Minimum length of a stored window. */
-    private static final long MIN_WINDOW_NANOS = 100_000_000L;
-    /** Maximum number of stored windows. The longest length is tracked regardless. */
-    private static final int MAX_WINDOWS = 10_000;
+    static final long MIN_WINDOW_NANOS = 100_000_000L;
 
     private final LongArrayList bounds = new LongArrayList();
     private long openedAt = CLOSED;
@@ -69,7 +69,7 @@ public final class SendWindows {
     private void close(long time) {
         long length = openedAt == CLOSED ? 0 : time - openedAt;
         longestNanos = Math.max(longestNanos, length);
-        if (length >= MIN_WINDOW_NANOS && bounds.size() < 2 * MAX_WINDOWS) {
+        if (length >= MIN_WINDOW_NANOS) {
             bounds.add(openedAt);
             bounds.add(time);
         }
@@ -100,8 +100,13 @@ public final class SendWindows {
         return new Availability(longest / NANOS_PER_MS, windows);
     }
 
+    /** Returns the start and the end of each window of at least 100 ms, in nanoseconds. */
+    public LongList bounds() {
+        return LongLists.unmodifiable(bounds);
+    }
+
     /** Returns the part of a period that harness pauses, and the recovery from them, take up. */
-    static long pausedNanos(long from, long to, List<HarnessPause> harnessPauses) {
+    public static long pausedNanos(long from, long to, List<HarnessPause> harnessPauses) {
         long sum = 0;
         long counted = from;
         for (HarnessPause pause : harnessPauses) {

@@ -23,16 +23,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Checks the replication invariants on the protocol trace. The history provides the contracts and the faults. */
 public final class InvariantCheck {
     private static final String INVARIANTS = "the invariants";
 
-    private InvariantCheck() {}
+    private final TraceMonitor monitor;
+    private final Supplier<TraceSummary> reading;
+
+    /** Follows the next read of the trace, which another checker may start. */
+    public InvariantCheck(HistoryIndex history, TraceFile trace) {
+        monitor = new TraceMonitor(history);
+        reading = trace.readLater(monitor);
+    }
 
     /** Reports each violation as an example, because a partition has only a few, and what was not checked. */
-    public static void check(RunEvidence run, Report report) {
+    public void check(RunEvidence run, Report report) {
         Optional<String> problem = run.trace().problem();
         if (problem.isPresent()) {
             report.add(new UnknownReason(UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace " + problem.get()));
@@ -43,9 +51,11 @@ public final class InvariantCheck {
                     UnknownReason.Kind.HISTORY_TRUNCATED,
                     "the history is truncated: it ends before the checksum of its complete trace"));
         }
-        TraceMonitor monitor = new TraceMonitor(run.history());
+
         try {
-            reportCoverage(run.trace(), run.trace().read(monitor), monitor, report);
+            TraceSummary summary = reading.get();
+            monitor.finish();
+            reportCoverage(run.trace(), summary, monitor, report);
         } catch (HistoryException e) {
             // The checksum also holds for a trace with entries that only another release can parse.
             report.add(new UnknownReason(

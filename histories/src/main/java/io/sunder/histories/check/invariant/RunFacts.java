@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /** The facts that all partitions share: the faults and contracts of the history, and the brokers in the metadata. */
 final class RunFacts {
@@ -195,12 +194,9 @@ final class RunFacts {
 
     /** Returns the highest high watermark that the history's reads of a replica returned between two events, or 0. */
     long readHighWatermark(String partition, int replica, long fromEvent, long toEvent) {
-        return IntStream.range(0, history.partitionCount())
-                .mapToObj(history::partition)
-                .filter(index -> index.name().equals(partition))
-                .mapToLong(index -> index.replicas().highWatermarkBetween(replica, fromEvent, toEvent))
-                .findFirst()
-                .orElse(0);
+        return history.partition(partition)
+                .map(index -> index.replicas().highWatermarkBetween(replica, fromEvent, toEvent))
+                .orElse(0L);
     }
 
     /** Returns whether the rules for histories forbid an election that was not clean to lose committed records. */

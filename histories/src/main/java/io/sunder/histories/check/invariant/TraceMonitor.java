@@ -1,6 +1,7 @@
 package io.sunder.histories.check.invariant;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.CoordinatorTopics;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.trace.AlterPartitionApi;
@@ -49,6 +50,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final long events;
     private final ProducerIdRotations rotations;
     private final Map<String, PartitionMonitor> partitions = new HashMap<>();
+    private final FollowerSessions followers = new FollowerSessions(this::onFollowerFetch);
+    private final Map<String, Integer> partitionCounts = new HashMap<>();
 
     /** The monitors of the partitions that faults have deleted, and the number of each recreated topic's incarnation. */
     private final List<PartitionMonitor> deletedPartitions = new ArrayList<>();
@@ -62,7 +65,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     TraceMonitor(HistoryIndex history) {
         this.run = new RunFacts(history);
-        this.rotations = new ProducerIdRotations(run, this::transactionLog);
+        this.rotations = new ProducerIdRotations(run, id -> coordinatorLog(TRANSACTION_STATE, id));
         this.events = history.summary().events();
     }
 
@@ -142,9 +145,21 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         }
     }
 
+    /** Completes the check after the last entry. */
+    void finish() {
+        followers.touchAll();
+    }
+
     private void onMetadata(MetadataChange change) {
+        if (!(change.state() instanceof MetadataChange.Partition)) {
+            followers.touchAll();
+        }
         if (change.state() instanceof MetadataChange.Partition state) {
+            followers.touch(state.partition());
             hasFollowers |= state.replicas().size() > 1;
+            if (!partitions.containsKey(state.partition())) {
+                partitionCounts.merge(HeaderTopic.nameOf(state.partition()), 1, Integer::sum);
+            }
             boolean existed = change.initial() || state.partitionEpoch() > 0;
             MetadataChange.Partition named = state.named(historyName(state.partition()));
             partitions.computeIfAbsent(
@@ -181,10 +196,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private void onRequest(TraceMessage request) {
         MessageBody body = request.body();
         if (body instanceof FetchApi.Request fetch && isFollower(request, fetch.replicaId())) {
-            forEach(fetch.partitions(), (partition, position) -> {
-                followerFetches++;
-                partition.onFollowerFetch(request, fetch, position);
-            });
+            followers.onRequest(request, fetch);
         } else if (body instanceof AlterPartitionApi.Request alter) {
             forEach(alter.partitions(), (partition, proposal) -> partition.onProposal(request, proposal));
         } else if (body instanceof ProduceApi.Request produce
@@ -197,7 +209,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             rotations.onRequest(request, transactions);
         }
         if (isOffsetCommit(body)) {
-            offsetsLog().ifPresent(partition -> partition.onCoordinatorWrite(request));
+            offsetsLog(request).ifPresent(partition -> partition.onCoordinatorWrite(request));
         }
         boolean needed = body instanceof FetchApi.Request
                 || isOffsetCommit(body)
@@ -213,21 +225,24 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         }
     }
 
+    private void onFollowerFetch(TraceMessage request, FetchApi.Position position) {
+        PartitionMonitor partition = partitions.get(position.partition());
+        if (partition != null && partition.isActive()) {
+            followerFetches++;
+            partition.onFollowerFetch(request, (FetchApi.Request) request.body(), position);
+        }
+    }
+
     private static boolean isOffsetCommit(MessageBody body) {
         return body instanceof GroupApi.Request request && COMMIT_APIS.contains(request.api());
     }
 
-    /** Returns the offsets topic if it has a single partition. Otherwise the protocol does not say which one a group uses. */
-    private Optional<PartitionMonitor> offsetsLog() {
-        return partitions.containsKey(OFFSETS + "-1") ? Optional.empty() : active(OFFSETS + "-0");
+    private Optional<PartitionMonitor> offsetsLog(TraceMessage commit) {
+        return active(coordinatorLog(OFFSETS, ((GroupApi.Request) commit.body()).group()));
     }
 
-    /** Returns the partition to which Kafka assigns a transactional id. */
-    private String transactionLog(String transactionalId) {
-        long count = partitions.keySet().stream()
-                .filter(name -> HeaderTopic.nameOf(name).equals(TRANSACTION_STATE))
-                .count();
-        return TRANSACTION_STATE + "-" + Math.abs(transactionalId.hashCode() % Math.max(1, count));
+    private String coordinatorLog(String topic, String id) {
+        return CoordinatorTopics.partitionOf(id, topic, partitionCounts.getOrDefault(topic, 1));
     }
 
     private static boolean isFollower(TraceMessage request, int replicaId) {
@@ -265,15 +280,16 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (response.body() instanceof ListOffsetsApi.Response listed
                 && request.isPresent()
                 && request.get().body() instanceof ListOffsetsApi.Request list) {
-            for (ListOffsetsApi.Result result : listed.partitions()) {
-                partOf(list.partitions(), result)
-                        .filter(query -> query.timestamp() == ListOffsetsApi.EARLIEST)
-                        .ifPresent(query -> onLogStart(response, result, result.offset()));
-            }
+            forEachAnswer(list.partitions(), listed.partitions(), (query, result) -> {
+                if (query.timestamp() == ListOffsetsApi.EARLIEST) {
+                    onLogStart(response, result, result.offset());
+                }
+            });
         }
     }
 
     private void onLogStart(TraceMessage response, Part part, long offset) {
+        followers.touch(part.partition());
         Optional.ofNullable(partitions.get(part.partition()))
                 .ifPresent(partition -> partition.onLogStart(response.fromNode(), offset));
     }
@@ -290,24 +306,26 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         } else if (isOffsetCommit(request.body())
                 && succeeded(response.body().error())
                 && response.body().partitions().stream().anyMatch(result -> succeeded(result.error()))) {
-            offsetsLog().ifPresent(partition -> partition.onCoordinatorWriteAcknowledged(request, response));
+            offsetsLog(request).ifPresent(partition -> partition.onCoordinatorWriteAcknowledged(request, response));
         } else if (request.body() instanceof ListOffsetsApi.Request list
                 && response.body() instanceof ListOffsetsApi.Response listed
                 && list.replicaId() == CONSUMER) {
-            forEach(
+            forEachAnswer(
+                    list.partitions(),
                     listed.partitions(),
-                    (partition, result) -> partOf(list.partitions(), result)
-                            .filter(query -> succeeded(result.error()) && query.timestamp() == ListOffsetsApi.LATEST)
-                            .ifPresent(query -> partition.onEndOffset(
+                    (query, result) -> active(result.partition())
+                            .filter(any -> succeeded(result.error()) && query.timestamp() == ListOffsetsApi.LATEST)
+                            .ifPresent(partition -> partition.onEndOffset(
                                     request, response, result.leaderEpoch(), result.offset(), list.readCommitted())));
         } else if (request.body() instanceof EpochEndApi.Request queries
                 && response.body() instanceof EpochEndApi.Response ends
                 && isFollower(request, queries.replicaId())) {
-            forEach(
+            forEachAnswer(
+                    queries.partitions(),
                     ends.partitions(),
-                    (partition, result) -> partOf(queries.partitions(), result)
-                            .filter(query -> succeeded(result.error()))
-                            .ifPresent(query -> partition.onEpochEnd(response, query, result)));
+                    (query, result) -> active(result.partition())
+                            .filter(any -> succeeded(result.error()))
+                            .ifPresent(partition -> partition.onEpochEnd(response, query, result)));
         }
     }
 
@@ -315,33 +333,37 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             TraceMessage request, TraceMessage response, FetchApi.Request fetch, FetchApi.Response fetched) {
         forEach(
                 fetched.partitions(),
-                (partition, result) -> partOf(fetch.partitions(), result).ifPresent(position -> {
-                    boolean consumer = fetch.replicaId() == CONSUMER;
-                    if (!succeeded(result.error())) {
-                        if (consumer && result.error().equals(OUT_OF_RANGE)) {
-                            partition.onOutOfRange(response, position);
-                        } else if (isFollower(request, fetch.replicaId())
-                                && result.error().equals(OUT_OF_RANGE)) {
-                            partition.onFollowerOutOfRange(response, position);
-                        } else if (isFollower(request, fetch.replicaId())
-                                && result.error().equals(MOVED_TO_REMOTE_STORE)) {
-                            partition.onMovedToRemoteStore(response, position);
-                        }
-                    } else if (isFollower(request, fetch.replicaId())) {
-                        partition.onFollowerFetched(request, response, position, result);
-                    } else {
-                        partition.onClientFetched(request, response, position.currentLeaderEpoch(), result, consumer);
-                    }
-                }));
+                (partition, result) -> fetch.positions()
+                        .find(result.partition())
+                        .ifPresent(position -> {
+                            boolean consumer = fetch.replicaId() == CONSUMER;
+                            if (!succeeded(result.error())) {
+                                if (consumer && result.error().equals(OUT_OF_RANGE)) {
+                                    partition.onOutOfRange(response, position);
+                                } else if (isFollower(request, fetch.replicaId())
+                                        && result.error().equals(OUT_OF_RANGE)) {
+                                    partition.onFollowerOutOfRange(response, position);
+                                } else if (isFollower(request, fetch.replicaId())
+                                        && result.error().equals(MOVED_TO_REMOTE_STORE)) {
+                                    partition.onMovedToRemoteStore(response, position);
+                                }
+                            } else if (isFollower(request, fetch.replicaId())) {
+                                partition.onFollowerFetched(request, response, position, result);
+                            } else {
+                                partition.onClientFetched(
+                                        request, response, position.currentLeaderEpoch(), result, consumer);
+                            }
+                        }));
     }
 
     private void onProduce(
             TraceMessage request, TraceMessage response, ProduceApi.Request produce, ProduceApi.Response produced) {
-        forEach(
+        forEachAnswer(
+                produce.partitions(),
                 produced.partitions(),
-                (partition, result) -> partOf(produce.partitions(), result)
-                        .filter(records -> succeeded(result.error()) && result.baseOffset() >= 0)
-                        .ifPresent(records -> {
+                (records, result) -> active(result.partition())
+                        .filter(any -> succeeded(result.error()) && result.baseOffset() >= 0)
+                        .ifPresent(partition -> {
                             long count = records.batches().stream()
                                     .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
                                     .sum();
@@ -353,13 +375,17 @@ final class TraceMonitor implements Consumer<TraceEntry> {
         return error.equals(MessageBody.NO_ERROR);
     }
 
-    private static <T extends Part> Optional<T> partOf(List<T> parts, Part result) {
-        for (T part : parts) {
-            if (part.partition().equals(result.partition())) {
-                return Optional.of(part);
+    /** Pairs each part of a response with the part of its request that has the same partition. */
+    private static <Q extends Part, R extends Part> void forEachAnswer(
+            List<Q> queries, List<R> results, BiConsumer<Q, R> action) {
+        Map<String, Q> byPartition = new HashMap<>();
+        queries.forEach(query -> byPartition.putIfAbsent(query.partition(), query));
+        for (R result : results) {
+            Q query = byPartition.get(result.partition());
+            if (query != null) {
+                action.accept(query, result);
             }
         }
-        return Optional.empty();
     }
 
     private <T extends Part> void forEach(List<T> parts, BiConsumer<PartitionMonitor, T> action) {
@@ -369,6 +395,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     }
 
     private Optional<PartitionMonitor> active(String name) {
+        followers.touch(name);
         return Optional.ofNullable(partitions.get(name)).filter(PartitionMonitor::isActive);
     }
 }

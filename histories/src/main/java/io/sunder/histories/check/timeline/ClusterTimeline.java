@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -197,6 +198,11 @@ public final class ClusterTimeline {
                         && election.observedEvent() < toEvent)
                 .anyMatch(election ->
                         election.afterOffline() || !election.after().isr().contains(election.from()));
+    }
+
+    /** Returns the names of all observed partitions. */
+    public Set<String> partitions() {
+        return Collections.unmodifiableSet(observed.keySet());
     }
 
     /** Returns the observed partitions of a topic, sorted by name. */

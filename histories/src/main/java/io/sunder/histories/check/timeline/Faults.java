@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -119,6 +120,8 @@ public final class Faults {
     private final RunNotes notes = new RunNotes();
     private final Set<Integer> possibleCoordinators = new HashSet<>();
     private long lastDisruptionEvent = EventIndex.NONE;
+    private List<RecordedFault> all = List.of();
+    private boolean hasTopicDeletion;
 
     /** Processes a nemesis event, and returns whether it begins or ends a fault. */
     public boolean onEvent(Event event) {
@@ -137,6 +140,11 @@ public final class Faults {
             notes.add(trace);
         } else if (value instanceof NemesisEvent.Unpaired other) {
             unpaired.merge(other.f(), 1, Integer::sum);
+        }
+        if (value instanceof FaultEvent) {
+            all = Stream.concat(ended.stream(), active.values().stream())
+                    .sorted(Comparator.comparingLong(RecordedFault::beginIndex))
+                    .toList();
         }
         return value instanceof Begun || value instanceof Ended;
     }
@@ -163,6 +171,7 @@ public final class Faults {
                 OptionalLong.empty(),
                 OptionalLong.empty());
         active.put(id, started);
+        hasTopicDeletion |= value.effects().any(Effect.TOPIC_DELETION);
     }
 
     private void end(Ended value, Event event) {
@@ -283,7 +292,10 @@ public final class Faults {
      * without a witness has requested none.
      */
     public long topicDeletionEvent(String partition) {
-        return Stream.concat(ended.stream(), active.values().stream())
+        if (!hasTopicDeletion) {
+            return EventIndex.NEVER;
+        }
+        return all.stream()
                 .filter(fault -> fault.effects().on(partition, Effect.TOPIC_DELETION))
                 .filter(fault -> fault.tookEffect()
                         || fault.endIndex().isEmpty()
@@ -295,9 +307,6 @@ public final class Faults {
 
     /** Returns all faults in order of injection. */
     public List<RecordedFault> all() {
-        List<RecordedFault> all = new ArrayList<>(ended);
-        all.addAll(active.values());
-        all.sort((a, b) -> Long.compare(a.beginIndex(), b.beginIndex()));
         return all;
     }
 

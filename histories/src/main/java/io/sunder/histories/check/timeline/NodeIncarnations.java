@@ -108,4 +108,12 @@ public final class NodeIncarnations {
         return List.copyOf(
                 byNode.getOrDefault(node, Collections.emptyNavigableMap()).values());
     }
+
+    /** Returns a clause about the first node that ran out of memory. Its outage says nothing about the broker. */
+    public Optional<String> outOfMemory() {
+        return exits.stream()
+                .filter(exit -> exit.cause() == ExitCause.OUT_OF_MEMORY)
+                .map(exit -> exit.name() + " ran out of memory")
+                .findFirst();
+    }
 }

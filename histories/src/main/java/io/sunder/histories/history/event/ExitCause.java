@@ -9,7 +9,7 @@ public enum ExitCause {
     SELF("it exited by itself"),
     /** SIGKILL, SIGTERM or a similar signal that Sunder did not send. The kernel's OOM killer sends SIGKILL. */
     SIGNAL("another program or the kernel terminated it with a signal"),
-    OUT_OF_MEMORY("it ran out of memory"),
+    OUT_OF_MEMORY("it ran out of memory; raise heap-mb under jvm in the scenario"),
     DISK_FULL("its disk was full"),
     ADDRESS_IN_USE("another process had bound one of its addresses"),
     RUNTIME("its launcher or the container engine failed"),

@@ -35,6 +35,7 @@ public final class FaultEffects {
                 "blackhole",
                 "stall",
                 "delay",
+                "packet-loss",
                 "throttle",
                 "limit",
                 "reset",

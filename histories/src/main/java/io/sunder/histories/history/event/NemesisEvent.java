@@ -69,13 +69,17 @@ public sealed interface NemesisEvent extends RunEvent
      * @param steps the partitions in which it has not advanced, or the transactional id under which it has not committed
      */
     record PendingClient(String name, boolean reads, List<String> steps) {
+        private static final int MAX_LISTED_STEPS = 12;
+
         public PendingClient {
             steps = List.copyOf(steps);
         }
 
         /** Returns a text such as {@code consumer 2 (orders-1)}. */
         public String describe() {
-            return steps.isEmpty() ? name : name + " (" + String.join(", ", steps) + ")";
+            int listed = Math.min(steps.size(), MAX_LISTED_STEPS);
+            String more = listed < steps.size() ? " and " + (steps.size() - listed) + " more" : "";
+            return steps.isEmpty() ? name : name + " (" + String.join(", ", steps.subList(0, listed)) + more + ")";
         }
     }
 

@@ -59,6 +59,7 @@ public final class Event {
     boolean polls;
     boolean hasPollResults;
     long producer = UNKNOWN_PRODUCER;
+    long lateNanos;
     long enclosingInvokeIndex = -1;
     String groupName = "";
 
@@ -114,6 +115,7 @@ public final class Event {
         idempotence = null;
         polls = false;
         hasPollResults = true;
+        lateNanos = 0;
         producer = UNKNOWN_PRODUCER;
         enclosingInvokeIndex = -1;
         groupName = "";
@@ -195,6 +197,11 @@ public final class Event {
     /** For a send's invocation, returns the id of the producer instance, or {@link #UNKNOWN_PRODUCER}. */
     public long producer() {
         return producer;
+    }
+
+    /** For a send's invocation, returns how long before its {@link #time()} the send was due. */
+    public long lateNanos() {
+        return lateNanos;
     }
 
     /** For a rebalance, returns the invocation index of the enclosing operation, or else the event's own index. */

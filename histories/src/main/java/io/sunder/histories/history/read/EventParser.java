@@ -148,6 +148,7 @@ public final class EventParser {
             case "acks" -> acks(parser);
             case "idempotence" -> event.idempotence = isFlag(parser) ? parser.getBooleanValue() : null;
             case "producer" -> producer(parser);
+            case "late" -> late(parser);
             case "group" -> group(parser);
             case "record-keys" -> {
                 if (parser.currentToken() != JsonToken.VALUE_NULL) {
@@ -202,6 +203,14 @@ public final class EventParser {
     private void producer(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             event.producer = Tokens.nonNegative(parser, "producer");
+        } else {
+            reject(parser, "an integer");
+        }
+    }
+
+    private void late(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            event.lateNanos = Tokens.nonNegative(parser, "late");
         } else {
             reject(parser, "an integer");
         }

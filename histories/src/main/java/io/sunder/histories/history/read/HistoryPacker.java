@@ -184,7 +184,7 @@ public final class HistoryPacker implements Rows.Handler {
         inTransaction = event.kind == OperationKind.TXN
                 || event.sends() > 1
                 || (event.kind == OperationKind.SEND && event.groups() + event.ranges() > 0);
-        boolean more = event.hasSendDetails() || event.acks != null || event.idempotence != null;
+        boolean more = event.hasSendDetails() || event.lateNanos > 0 || event.acks != null || event.idempotence != null;
         boolean rare = (event.kind != OperationKind.SEND && event.kind != OperationKind.POLL)
                 || event.error != null
                 || event.value.isPresent()
@@ -219,6 +219,7 @@ public final class HistoryPacker implements Rows.Handler {
         outline.put(event.sends());
         if (more) {
             outline.put(event.producer);
+            outline.put(event.lateNanos);
             outline.put(event.acks == null ? -1 : event.acks.ordinal());
             outline.put(event.idempotence == null ? -1 : event.idempotence ? 1 : 0);
         }

@@ -18,6 +18,7 @@ public final class OpenOperation {
     private long producer;
     long invokeIndex;
     long invokeTime;
+    private long dueNanos;
     private int notes;
     private int[] partitions = new int[1];
     private int[] rows = new int[1];
@@ -36,6 +37,7 @@ public final class OpenOperation {
         producer = event.producer();
         invokeIndex = event.index();
         invokeTime = event.time();
+        dueNanos = event.time() - event.lateNanos();
         notes = 0;
     }
 
@@ -57,6 +59,11 @@ public final class OpenOperation {
             completion.groupName = group;
         }
         polls |= completion.polls();
+    }
+
+    /** Returns the time from which the operation's latency counts: when it was due, or else when it was invoked. */
+    public long dueNanos() {
+        return dueNanos;
     }
 
     /** Returns whether the operation polls. A transaction may consist only of sends. */

@@ -199,6 +199,7 @@ public final class PackedHistory {
     /** Reads the producer and its settings, and returns the array for the record keys. */
     private long[] sendDetails(int sends) {
         event.producer = outline.number();
+        event.lateNanos = outline.number();
         int acks = outline.integer();
         event.acks = acks < 0 ? null : ACKS[acks];
         int idempotence = outline.integer();

@@ -35,6 +35,7 @@ final class PlainRows {
         private final byte[] f;
         private final byte[] value;
         private final byte[] producer;
+        private final byte[] late;
         private final byte[] send;
         private final byte[] poll;
         private final byte[][] types;
@@ -51,6 +52,7 @@ final class PlainRows {
             f = ascii(betweenFields + name.formatted("f"));
             value = ascii(betweenFields + name.formatted("value") + "[");
             producer = ascii(betweenFields + name.formatted("producer"));
+            late = ascii(betweenFields + name.formatted("late"));
             send = ascii("[" + token.formatted("send") + betweenElements);
             poll = ascii("[" + token.formatted("poll"));
             types = tokens(token, Arrays.stream(TYPES).map(EventType::json));
@@ -91,13 +93,17 @@ final class PlainRows {
         return plain ? position : DECLINED;
     }
 
-    /** Parses the optional {@code producer}, the only field that most recorders write after the value of a send. */
+    /** Parses the optional {@code producer} and {@code late}, the only fields that most recorders write after the value of a send. */
     private boolean producer(Event event) {
         if (!accept(notation.producer)) {
             return true;
         }
         boolean valid = number();
         event.producer = number;
+        if (valid && accept(notation.late)) {
+            valid = number();
+            event.lateNanos = number;
+        }
         return valid;
     }
 

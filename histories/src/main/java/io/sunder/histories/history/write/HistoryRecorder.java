@@ -44,6 +44,7 @@ public final class HistoryRecorder implements AutoCloseable {
     /** The offset of a send that was acknowledged without an offset. Recorded as null. */
     public static final long UNKNOWN_OFFSET = -1;
 
+    private static final long MIN_LATE_NANOS = 1_000_000;
     private static final JsonMapper JSON = new JsonMapper();
     private static final byte[] HEAD_INDEX = ascii("{\"index\":");
     private static final byte[] HEAD_TIME = ascii(",\"time\":");
@@ -64,6 +65,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final byte[] REPLICA = ascii("{\"replica\":");
     private static final byte[] REPLICA_KEYS = ascii(",\"keys\":");
     private static final byte[] PRODUCER = ascii(",\"producer\":");
+    private static final byte[] LATE = ascii(",\"late\":");
     private static final byte[] ACKS = ascii(",\"acks\":");
     private static final byte[] IDEMPOTENCE = ascii(",\"idempotence\":");
     private static final byte[] RECORD_KEYS = ascii(",\"record-keys\":");
@@ -129,8 +131,22 @@ public final class HistoryRecorder implements AutoCloseable {
     /** Records the invocation of a send, with its producer and its record key, if it has one. */
     public long invokeSend(
             int process, String partition, long value, ProducerInfo producer, @Nullable RecordKey recordKey) {
+        return invokeSend(process, partition, value, producer, recordKey, 0);
+    }
+
+    /** Records the invocation of a send that was due {@code lateNanos} ago. Less than a millisecond is omitted. */
+    public long invokeSend(
+            int process,
+            String partition,
+            long value,
+            ProducerInfo producer,
+            @Nullable RecordKey recordKey,
+            long lateNanos) {
         LineBuffer tail = encodeSend(process, partition, value);
         tail.put(PRODUCER).put(producer.number());
+        if (lateNanos >= MIN_LATE_NANOS) {
+            tail.put(LATE).put(lateNanos);
+        }
         producer.acks().ifPresent(acks -> tail.put(ACKS).putString(acks.json()));
         producer.idempotence().ifPresent(idempotent -> tail.put(IDEMPOTENCE).put(idempotent ? TRUE : FALSE));
         if (recordKey != null) {
@@ -287,8 +303,16 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     public long invokeTransaction(int process, RecordedTransaction transaction) {
+        return invokeTransaction(process, transaction, 0);
+    }
+
+    /** Records the invocation of a transaction that was due {@code lateNanos} ago. */
+    public long invokeTransaction(int process, RecordedTransaction transaction, long lateNanos) {
         LineBuffer tail = startEvent(process, EventType.INVOKE, OperationKind.TXN);
         transaction.write(tail, this::encoded, false);
+        if (lateNanos >= MIN_LATE_NANOS) {
+            tail.put(LATE).put(lateNanos);
+        }
         if (transaction.keyed()) {
             transaction.writeRecordKeys(tail.put(RECORD_KEYS), this::encoded);
         }

@@ -241,7 +241,7 @@ class TraceBindingTest extends TracedRun {
 
         write(copy, text.toString());
         assertThat(outcome()).isEqualTo(Outcome.INVALID);
-        write(copy, text.toString().replace("\"fetch-offset\":4", "\"fetch-offset\":5"));
+        write(copy, text.toString().replace("[\"orders-0\",4,", "[\"orders-0\",5,"));
         assertUnusable("checksum");
     }
 

@@ -146,7 +146,8 @@ public final class ScenarioOverrides {
                         settings.images(),
                         settings.features(),
                         settings.defaults(),
-                        settings.security()),
+                        settings.security(),
+                        settings.jvm()),
                 knownDefects());
     }
 

@@ -98,6 +98,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                         1,
                         limits.unavailable(),
                         limits.maxUnavailable(),
+                        limits.maxSendLatency(),
                         limits.traceMb(),
                         limits.allowLostEvidence()));
     }

@@ -117,7 +117,8 @@ final class EpisodeGenerator implements Episodes {
                 10,
                 Duration.ofSeconds(1),
                 Optional.empty(),
-                Limits.DEFAULT_TRACE_MB,
+                Map.of(),
+                Limits.UNLIMITED_TRACE,
                 false);
     }
 

@@ -12,17 +12,24 @@ final class LoadReductions {
     private static final int MIN_RATE = 20;
     private static final int LIMITED_RATE = 200;
 
+    private static final int LIMITED_IN_FLIGHT = 16;
+
     private LoadReductions() {}
 
     static List<Reduction> all() {
         return List.of(
                 workload(Workload.PRODUCERS, 1),
-                workload(Workload.IN_FLIGHT, 1),
+                new Reduction(Workload.IN_FLIGHT.key(), LoadReductions::inFlight),
                 workload(Workload.CONSUMERS, 0),
                 workload(Workload.END_OFFSET_READERS, 0),
                 workload(TxnWorkload.TRANSACTORS, 1),
                 workload(TxnWorkload.SENDS, 1),
                 new Reduction("rate", LoadReductions::rate));
+    }
+
+    private static List<Scenario> inFlight(Scenario scenario) {
+        int current = scenario.workload().get(Workload.IN_FLIGHT);
+        return with(Workload.IN_FLIGHT, scenario, current == 0 ? List.of(1, LIMITED_IN_FLIGHT) : between(1, current));
     }
 
     private static List<Scenario> rate(Scenario scenario) {

@@ -43,7 +43,8 @@ final class RemovableSettings {
                         cluster.images(),
                         Map.of(),
                         Defaults.KAFKA,
-                        Security.NONE))
+                        Security.NONE,
+                        cluster.jvm()))
                 .withTopics(scenario.topics().stream()
                         .map(topic -> topic.withConfig(Map.of()))
                         .toList())

@@ -109,7 +109,8 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                 : "";
         String clients = load.application().isPresent()
                 ? ""
-                : load.get(Workload.PRODUCERS) + "x" + load.get(Workload.IN_FLIGHT) + " producers, "
+                : load.get(Workload.PRODUCERS)
+                        + (load.get(Workload.IN_FLIGHT) == 0 ? "" : "x" + load.get(Workload.IN_FLIGHT)) + " producers, "
                         + load.get(Workload.CONSUMERS) + "+" + load.get(Workload.END_OFFSET_READERS) + " readers, ";
         return describe(scenario.faults()) + "; "
                 + DurationText.format(scenario.limits().time()) + "; "

@@ -101,6 +101,7 @@ class DiagnosisTest {
                 verdict.findings(),
                 reasons,
                 verdict.faults(),
+                List.of(),
                 verdict.availability(),
                 verdict.unavailableLimitMs(),
                 verdict.warnings(),

@@ -15,6 +15,7 @@ import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.link.PacketLoss;
 import io.sunder.harness.link.Reset;
 import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
@@ -71,7 +72,7 @@ public final class LinkEffects {
                                     "2-to-1",
                                     List.of(),
                                     none -> new Blackhole())
-                            .withSynonyms("timeout", "loss", "packet-loss"),
+                            .withSynonyms("timeout"),
                     Blackhole.class,
                     blackhole -> Map.of()),
             new Type<>(
@@ -95,6 +96,18 @@ public final class LinkEffects {
                             .withSynonyms("latency", "lag", "slow", "jitter"),
                     Delay.class,
                     delay -> YamlMapping.of("latency", delay.latency(), "jitter", delay.jitter())),
+            new Type<>(
+                    kind(
+                                    "packet-loss",
+                                    "loses packets, which TCP retransmits after a delay: percent",
+                                    "{link: 2-to-1, percent: 5}",
+                                    List.of(key("percent", ScalarSyntax.integer(1, 99), "The share of lost packets.")
+                                            .required()),
+                                    entries -> new PacketLoss(entries.integer("percent")))
+                            .withSynonyms("loss", "packet_loss")
+                            .excludedFromRandom("delays with jitter already cover it"),
+                    PacketLoss.class,
+                    loss -> YamlMapping.of("percent", loss.percent())),
             new Type<>(
                     kind(
                                     "throttle",

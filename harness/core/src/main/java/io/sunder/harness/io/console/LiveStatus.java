@@ -58,15 +58,29 @@ public record LiveStatus(
                 Duration.ZERO, Duration.ZERO, new Tally(0, 0, 0), new Tally(0, 0, 0), List.of(), List.of());
     }
 
+    /** Describes a few partitions, or counts many. */
+    private String describePartitions() {
+        if (partitions.size() > MAX_PARTITIONS_PER_LINE) {
+            return String.format(
+                    Locale.ROOT,
+                    "%,d partitions, %,d without a leader, %,d under-replicated",
+                    partitions.size(),
+                    partitions.stream().filter(one -> one.leader.isEmpty()).count(),
+                    partitions.stream()
+                            .filter(one -> one.isr.size() < one.replicas)
+                            .count());
+        }
+        return partitions.stream()
+                .map(one -> one.name + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader") + " isr "
+                        + one.inSync())
+                .collect(Collectors.joining(", "));
+    }
+
     /** Formats the status as one line, with rates since the previous status. */
     String line(LiveStatus before) {
         String line = Console.clock(elapsed) + "/" + Console.clock(limit) + "  acked "
                 + tally(LiveStatus::sends, before) + "  polls " + tally(LiveStatus::polls, before) + "  "
-                + partitions.stream()
-                        .limit(MAX_PARTITIONS_PER_LINE)
-                        .map(one -> one.name + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader")
-                                + " isr " + one.inSync())
-                        .collect(Collectors.joining(", "));
+                + describePartitions();
         return faults.isEmpty()
                 ? line
                 : faults.stream()

@@ -70,6 +70,11 @@ final class CaptureMerger {
         return connection * engines.size() + engine;
     }
 
+    /** Lets the links continue without a reader. */
+    void abandon() {
+        engines.forEach(engine -> engine.source.abandon());
+    }
+
     /** Forgets the values of the marker, because it starts again at 0. */
     void resetMarker() {
         samples.clear();
@@ -97,7 +102,7 @@ final class CaptureMerger {
                 .min()
                 .orElseThrow());
         if (overflowed) {
-            throw new IOException("the frames in transit exceeded the capture buffer");
+            throw new IOException("the frames of a link engine were not read in time");
         }
         return caughtUp;
     }

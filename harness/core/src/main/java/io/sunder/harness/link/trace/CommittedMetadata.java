@@ -2,7 +2,9 @@ package io.sunder.harness.link.trace;
 
 import io.sunder.harness.broker.metadata.MetadataDecoder;
 import io.sunder.harness.broker.metadata.PartitionImage;
+import io.sunder.harness.link.trace.TraceRecorder.MetadataLog.Visibility;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
@@ -31,12 +32,21 @@ final class CommittedMetadata {
     /** Stands for any epoch. The built-in broker has one controller, and sends no last fetched epoch. */
     private static final int ANY_EPOCH = -1;
 
-    /** A change, and the offset of its record. */
-    record Change(long offset, MetadataChange.State state) {}
+    /**
+     * A change, and the offset of its record.
+     *
+     * @param earliestSequence the entry of the trace after which a broker can have acted on it
+     */
+    record Change(long offset, MetadataChange.State state, long earliestSequence) {}
 
-    private record Fetched(RecordBatch batch, int previousEpoch) {}
+    /** A Fetch request for the log, and the sequence numbers of its two messages; -1 if one is not in the trace. */
+    record Exchange(FetchApi.Position position, long requestSequence, long responseSequence) {}
+
+    /** A batch, and the sequence number of the first response that had it. */
+    private record Fetched(RecordBatch batch, int previousEpoch, long sequence) {}
 
     private final MetadataDecoder decoder;
+    private final Visibility visibility;
     private final TopicNames names;
     private final PartitionImage image = PartitionImage.withBrokers(new Changes());
     private final List<Fetched> uncommitted = new ArrayList<>();
@@ -48,10 +58,35 @@ final class CommittedMetadata {
     private final List<Change> changes = new ArrayList<>();
     private long committedOffset;
     private long recordOffset;
+    private long recordSequence;
 
-    CommittedMetadata(MetadataDecoder decoder, TopicNames names) {
-        this.decoder = decoder;
+    /** The last request whose response has shown that no further record was committed. */
+    private long upToDateSequence = -1;
+
+    CommittedMetadata(TraceRecorder.MetadataLog log, TopicNames names) {
+        this.decoder = log.decoder();
+        this.visibility = log.visibility();
         this.names = names;
+    }
+
+    /** Forgets the sequence numbers of an earlier trace. */
+    void startTrace() {
+        uncommitted.replaceAll(kept -> new Fetched(kept.batch, kept.previousEpoch, -1));
+        upToDateSequence = -1;
+    }
+
+    /** Returns a lower bound of the {@link Change#earliestSequence} of all later changes. */
+    long earliestNextChange() {
+        return earliestSequence(
+                uncommitted.stream().mapToLong(Fetched::sequence).min().orElse(Long.MAX_VALUE));
+    }
+
+    private long earliestSequence(long carriedSequence) {
+        return switch (visibility) {
+            case COMMITTED -> Long.MAX_VALUE;
+            case REPLICATED -> carriedSequence;
+            case APPENDED -> Math.min(carriedSequence, upToDateSequence);
+        };
     }
 
     /** Returns the changes that lead from an empty cluster to the current state. */
@@ -65,27 +100,31 @@ final class CommittedMetadata {
      * @throws RuntimeException if committed records were missed, were replaced or cannot be decoded. This object must
      *     not be used afterwards
      */
-    List<Change> fetched(FetchPartition request, PartitionData response) {
+    List<Change> fetched(Exchange exchange, PartitionData response) {
         if (response.errorCode() != Errors.NONE.code()
                 || FetchResponse.isDivergingEpoch(response)
                 || response.snapshotId().endOffset() >= 0) {
             return List.of();
         }
-        long endOffset = request.fetchOffset();
-        int epoch = request.lastFetchedEpoch();
+        long endOffset = exchange.position.fetchOffset();
+        int epoch = exchange.position.lastFetchedEpoch();
         for (RecordBatch batch : MessageFields.records(response.records()).batches()) {
-            keep(new Fetched(batch, epoch), response.highWatermark());
+            keep(new Fetched(batch, epoch, exchange.responseSequence), response.highWatermark());
             endOffset = batch.nextOffset();
             epoch = batch.partitionLeaderEpoch();
         }
         changes.clear();
         if (Math.min(endOffset, response.highWatermark()) > committedOffset) {
-            for (RecordBatch batch : logUpTo(endOffset, epoch)) {
-                if (batch.nextOffset() <= response.highWatermark()) {
-                    apply(batch);
+            for (Fetched fetched : logUpTo(endOffset, epoch)) {
+                if (fetched.batch.nextOffset() <= response.highWatermark()) {
+                    recordSequence = earliestSequence(fetched.sequence);
+                    apply(fetched.batch);
                 }
             }
             uncommitted.removeIf(kept -> kept.batch().baseOffset() < committedOffset);
+        }
+        if (response.highWatermark() == committedOffset) {
+            upToDateSequence = Math.max(upToDateSequence, exchange.requestSequence);
         }
         return List.copyOf(changes);
     }
@@ -113,17 +152,17 @@ final class CommittedMetadata {
     }
 
     /** Returns the batches from the committed offset to a position. */
-    private Deque<RecordBatch> logUpTo(long endOffset, int lastEpoch) {
-        Deque<RecordBatch> log = new ArrayDeque<>();
+    private Deque<Fetched> logUpTo(long endOffset, int lastEpoch) {
+        Deque<Fetched> log = new ArrayDeque<>();
         int epoch = lastEpoch;
         for (long offset = endOffset;
                 offset > committedOffset;
-                offset = log.getFirst().baseOffset()) {
+                offset = log.getFirst().batch.baseOffset()) {
             Fetched previous = find(offset, epoch)
                     .filter(found -> found.batch().baseOffset() < found.batch().nextOffset())
                     .orElseThrow(() ->
                             new IllegalStateException("no response had the records from offset " + committedOffset));
-            log.addFirst(previous.batch());
+            log.addFirst(previous);
             epoch = previous.previousEpoch();
         }
         return log;
@@ -149,7 +188,7 @@ final class CommittedMetadata {
 
         @Override
         public void changed(MetadataChange.State state) {
-            Change change = new Change(recordOffset, state);
+            Change change = new Change(recordOffset, state, recordSequence);
             changes.add(change);
             if (state instanceof MetadataChange.Partition partition) {
                 String name = partition.partition();

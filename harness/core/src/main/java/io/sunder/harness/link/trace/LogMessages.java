@@ -3,8 +3,10 @@ package io.sunder.harness.link.trace;
 import static io.sunder.harness.link.trace.MessageFields.error;
 import static io.sunder.harness.link.trace.MessageFields.flatten;
 
+import io.sunder.harness.proxy.frame.FrameCopy;
 import io.sunder.histories.trace.EpochEndApi;
 import io.sunder.histories.trace.FetchApi;
+import io.sunder.histories.trace.FetchPositions;
 import io.sunder.histories.trace.ListOffsetsApi;
 import io.sunder.histories.trace.ProduceApi;
 import java.util.List;
@@ -54,7 +56,7 @@ final class LogMessages {
     }
 
     /** Converts a request, given all partitions of its fetch session. */
-    FetchApi.Request fetch(FetchRequestData data, List<FetchSessions.Member> session) {
+    static FetchApi.Request fetch(FetchRequestData data, FetchPositions session) {
         return new FetchApi.Request(
                 FetchRequest.replicaId(data),
                 data.replicaState().replicaEpoch(),
@@ -62,18 +64,7 @@ final class LogMessages {
                 data.maxWaitMs(),
                 data.minBytes(),
                 data.maxBytes(),
-                session.stream().map(this::position).toList());
-    }
-
-    private FetchApi.Position position(FetchSessions.Member member) {
-        FetchRequestData.FetchPartition part = member.position();
-        return new FetchApi.Position(
-                names.of(member.topic(), member.topicId(), part.partition()),
-                part.fetchOffset(),
-                part.currentLeaderEpoch(),
-                part.lastFetchedEpoch(),
-                part.logStartOffset(),
-                part.partitionMaxBytes());
+                session);
     }
 
     FetchApi.Response fetch(FetchResponseData data) {
@@ -96,7 +87,7 @@ final class LogMessages {
                 part.currentLeader().leaderId(),
                 part.currentLeader().leaderEpoch(),
                 part.preferredReadReplica(),
-                MessageFields.records(part.records()).sizeInBytes(),
+                FrameCopy.originalSize(MessageFields.records(part.records())),
                 MessageFields.batches(part.records()),
                 part.abortedTransactions() == null
                         ? List.of()

@@ -4,7 +4,6 @@ import io.sunder.harness.proxy.frame.FrameReader;
 import io.sunder.histories.trace.MessageBody;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,7 +25,6 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
-import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -156,10 +154,6 @@ final class MessageDecoder {
     MessageBody decodeResponse(RequestHeader request, ByteBuffer body) {
         return Objects.requireNonNull(responses.get(request.apiKey()))
                 .apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
-    }
-
-    MessageBody fetch(FetchRequestData request, List<FetchSessions.Member> session) {
-        return log.fetch(request, session);
     }
 
     MessageBody fetch(FetchResponseData response) {

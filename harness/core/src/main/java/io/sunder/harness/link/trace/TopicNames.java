@@ -20,11 +20,13 @@ final class TopicNames {
 
     /** Returns a name such as {@code orders-0}. The message has either the topic's name or its id. */
     String of(String topic, Uuid id, int partition) {
-        if (!topic.isEmpty()) {
-            return of(topic, partition);
-        }
+        return of(topic.isEmpty() ? of(id) : topic, partition);
+    }
+
+    /** Returns the name of a topic, or its id if the name is unknown. */
+    String of(Uuid id) {
         String known = names.get(id);
-        return of(known == null ? id.toString() : known, partition);
+        return known == null ? id.toString() : known;
     }
 
     static String of(String topic, int partition) {

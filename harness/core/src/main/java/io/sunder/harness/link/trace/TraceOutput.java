@@ -3,6 +3,7 @@ package io.sunder.harness.link.trace;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.MessageBody;
+import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.ProduceApi;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
@@ -10,6 +11,7 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.trace.TraceSummary.Status;
 import io.sunder.histories.trace.TraceWriter;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,15 +24,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.commons.io.output.CountingOutputStream;
 
-/** The trace file of one run. It ends at its size limit or at the first failure, so it is a prefix of the run. */
+/** The trace file of one run. It ends at its size limit, before the disk is full, or at the first failure, so it is a prefix of the run. */
 final class TraceOutput {
     /** How much of the trace a killed harness can lose. */
     private static final long FLUSH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The space that the trace leaves to the history and the nodes, which a run cannot do without. */
+    private static final long RESERVED_DISK_BYTES = 128L << 20;
 
     private final CountingOutputStream file;
     private final TraceWriter writer;
     private final long limitBytes;
     private final FetchFolder folder = new FetchFolder(this::write);
+    private final MetadataOrder order = new MetadataOrder(folder::add);
+    private final File disk;
     private final Map<String, Long> lowestOffsets = new HashMap<>();
     private final Consumer<String> onLoss;
     private final Set<TraceGap.Kind> announcedGaps = EnumSet.noneOf(TraceGap.Kind.class);
@@ -50,6 +57,7 @@ final class TraceOutput {
         this.file = new CountingOutputStream(Files.newOutputStream(path));
         this.writer = new TraceWriter(Compression.of(path).compress(file), Optional.of(history));
         this.limitBytes = limitBytes;
+        this.disk = path.toFile();
     }
 
     /** Returns whether further entries are written. */
@@ -72,7 +80,17 @@ final class TraceOutput {
         if (entry instanceof TraceGap gap && gap.losesEvidence() && isOpen() && announcedGaps.add(gap.kind())) {
             onLoss.accept(gap.describe());
         }
-        folder.add(entry);
+        order.add(entry);
+    }
+
+    /** See {@link MetadataOrder#insert}. */
+    void insert(MetadataChange change, long earliestSequence) {
+        order.insert(change, earliestSequence);
+    }
+
+    /** See {@link MetadataOrder#holdAfter}. */
+    void holdAfter(long lastSequence) {
+        order.holdAfter(lastSequence);
     }
 
     /** Counts a message that was not decoded, because the trace has ended. */
@@ -91,6 +109,7 @@ final class TraceOutput {
 
     /** Ends the trace after the entries so far. */
     void end(String reason) {
+        order.holdAfter(Long.MAX_VALUE);
         folder.finish();
         truncate(reason);
     }
@@ -121,6 +140,9 @@ final class TraceOutput {
             if (endNanos - flushedNanos >= FLUSH_INTERVAL_NANOS) {
                 flushedNanos = endNanos;
                 writer.flush();
+                if (disk.getUsableSpace() < RESERVED_DISK_BYTES && disk.getTotalSpace() > 0) {
+                    truncate("the disk is nearly full");
+                }
             }
         } catch (IOException e) {
             truncate("it cannot be written: " + IoReason.of(e));
@@ -142,6 +164,7 @@ final class TraceOutput {
 
     /** Writes the summary and closes the file. */
     TraceSummary close() throws IOException {
+        order.holdAfter(Long.MAX_VALUE);
         folder.finish();
         TraceSummary summary = summary();
         try (writer) {

@@ -52,6 +52,19 @@ public final class TraceRecorder implements AutoCloseable {
         }
     }
 
+    /** A metadata log, and when a broker can first act on one of its records. */
+    public record MetadataLog(MetadataDecoder decoder, Visibility visibility) {
+        /** The earliest moment at which a record can have an effect. */
+        public enum Visibility {
+            /** After a link has shown that it is committed: each broker fetches the log through the links. */
+            COMMITTED,
+            /** After a link has carried it to another voter: a broker shares the process of the active controller. */
+            REPLICATED,
+            /** At once: that controller may also be the only voter. */
+            APPENDED
+        }
+    }
+
     /** Where the frames are decoded and written. */
     public enum Mode {
         /** On a thread of the recorder, so that the links do not wait. */
@@ -109,9 +122,9 @@ public final class TraceRecorder implements AutoCloseable {
     /**
      * Starts following the links of a mesh, which must not have connections yet.
      *
-     * @param metadata decodes the target's metadata log, if its format is known
+     * @param metadata the target's metadata log, if its format is known
      */
-    public synchronized void start(LinkMesh mesh, Optional<MetadataDecoder> metadata, Mode mode) {
+    public synchronized void start(LinkMesh mesh, Optional<MetadataLog> metadata, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
         proxies.entrySet().stream()
@@ -231,7 +244,7 @@ public final class TraceRecorder implements AutoCloseable {
     /**
      * Starts the trace of a run. If nothing can be recorded, the file has only the reason.
      *
-     * @param limitBytes the compressed size at which the trace ends
+     * @param limitBytes the compressed size at which the trace ends, unless the disk is nearly full before
      */
     public synchronized Recording begin(Path file, long limitBytes, TracedHistory history) {
         poll();
@@ -306,6 +319,7 @@ public final class TraceRecorder implements AutoCloseable {
         failed = true;
         stopReason = "the recording failed: " + (problem instanceof IOException ? problem.getMessage() : problem);
         decoder = Optional.empty();
+        merger.ifPresent(CaptureMerger::abandon);
         merger = Optional.empty();
         try {
             output.ifPresent(out -> out.end(stopReason));
@@ -317,6 +331,7 @@ public final class TraceRecorder implements AutoCloseable {
     /** Stops following the traffic. Call this before the engines stop. */
     @Override
     public synchronized void close() {
+        merger.ifPresent(CaptureMerger::abandon);
         merger = Optional.empty();
         thread.ifPresent(ScheduledExecutorService::shutdown);
     }

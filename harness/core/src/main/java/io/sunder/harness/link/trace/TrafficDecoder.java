@@ -1,6 +1,5 @@
 package io.sunder.harness.link.trace;
 
-import io.sunder.harness.broker.metadata.MetadataDecoder;
 import io.sunder.harness.proxy.frame.CapturedEvent;
 import io.sunder.harness.proxy.frame.FrameReader;
 import io.sunder.histories.history.InstanceNames;
@@ -49,7 +48,7 @@ final class TrafficDecoder {
     private final MessageDecoder messages;
     private final EventFeed feed;
     private final InstanceActivity activity = new InstanceActivity();
-    private final FetchSessions sessions = new FetchSessions();
+    private final FetchSessions sessions;
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
     private Optional<CommittedMetadata> metadata;
     private Optional<String> metadataGap = Optional.empty();
@@ -60,7 +59,7 @@ final class TrafficDecoder {
     /** A request without a response so far. {@code session} is empty unless it is a full Fetch request. */
     private static final class InFlight {
         private RequestHeader header;
-        private List<FetchSessions.Member> session = List.of();
+        private Optional<FetchSessions.Session> session = Optional.empty();
         private long sequence = -1;
 
         InFlight(RequestHeader header) {
@@ -100,11 +99,12 @@ final class TrafficDecoder {
         }
     }
 
-    TrafficDecoder(TopicNames names, Optional<MetadataDecoder> metadataDecoder, EventFeed feed) {
+    TrafficDecoder(TopicNames names, Optional<TraceRecorder.MetadataLog> metadataLog, EventFeed feed) {
         this.names = names;
         this.feed = feed;
+        this.sessions = new FetchSessions(names);
         this.messages = new MessageDecoder(names);
-        this.metadata = metadataDecoder.map(decoder -> new CommittedMetadata(decoder, names));
+        this.metadata = metadataLog.map(log -> new CommittedMetadata(log, names));
     }
 
     /** Returns the APIs to capture. The Metadata requests of instances name topics that may not exist. */
@@ -131,6 +131,10 @@ final class TrafficDecoder {
         timeNanos = 0;
         eventsBefore = 0;
         metadata.ifPresent(log -> log.snapshot().forEach(change -> metadataChange(change, true)));
+        metadata.ifPresent(log -> {
+            log.startTrace();
+            out.holdAfter(log.earliestNextChange());
+        });
         metadataGap.ifPresent(reason -> gap(TraceGap.Kind.METADATA, "", "", reason));
         for (Connection connection : connections.values()) {
             connection.inFlight.values().forEach(request -> request.sequence = -1);
@@ -193,9 +197,7 @@ final class TrafficDecoder {
         if (!api.isVersionSupported(exchange.header.apiVersion())) {
             return Optional.of("Sunder knows only the versions " + api.oldestVersion() + " to " + api.latestVersion());
         }
-        if (!event.isComplete()) {
-            return Optional.of("its " + event.size() + " bytes are too many to capture");
-        }
+
         try {
             if (event.kind() == CapturedEvent.Kind.REQUEST) {
                 request(connection, event, exchange);
@@ -220,9 +222,9 @@ final class TrafficDecoder {
         Supplier<MessageBody> body = () -> messages.decodeRequest(header, frame);
         if (header.apiKey() == ApiKeys.FETCH) {
             FetchRequestData data = new FetchRequestData(new FrameReader(frame), header.apiVersion());
-            List<FetchSessions.Member> session = sessions.resolve(connection.route.to(), data);
-            request.session = FetchSessions.isFull(data) ? session : List.of();
-            body = () -> messages.fetch(data, session);
+            FetchSessions.Session session = sessions.resolve(connection.route.to(), data);
+            request.session = Optional.of(session).filter(any -> FetchSessions.isFull(data));
+            body = () -> LogMessages.fetch(data, session.positions());
         }
         request.sequence = message(connection, connection.route, event, header, -1, body);
     }
@@ -249,29 +251,29 @@ final class TrafficDecoder {
             return;
         }
         FetchResponseData data = new FetchResponseData(new FrameReader(frame), header.apiVersion());
-        if (!request.session.isEmpty()) {
-            sessions.start(route.from(), data.sessionId(), request.session);
-        }
-        message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
-        if (request.session.size() == 1 && event.handling() != Handling.INJECTED) {
-            followMetadata(request.session.get(0), data);
-        }
+        request.session.ifPresent(session -> sessions.start(route.from(), data.sessionId(), session));
+        long sequence = message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
+        request.session
+                .filter(any -> event.handling() != Handling.INJECTED)
+                .flatMap(session -> session.positions().find(MetadataChange.LOG))
+                .ifPresent(position ->
+                        followMetadata(new CommittedMetadata.Exchange(position, request.sequence, sequence), data));
     }
 
-    private void followMetadata(FetchSessions.Member fetched, FetchResponseData response) {
-        String partition =
-                names.of(fetched.topic(), fetched.topicId(), fetched.position().partition());
-        if (metadata.isEmpty() || !partition.equals(MetadataChange.LOG)) {
+    private void followMetadata(CommittedMetadata.Exchange exchange, FetchResponseData response) {
+        if (metadata.isEmpty()) {
             return;
         }
         try {
             for (var topic : response.responses()) {
                 for (var part : topic.partitions()) {
-                    metadata.get().fetched(fetched.position(), part).forEach(change -> metadataChange(change, false));
+                    metadata.get().fetched(exchange, part).forEach(change -> metadataChange(change, false));
                 }
             }
+            output.ifPresent(out -> out.holdAfter(metadata.get().earliestNextChange()));
         } catch (RuntimeException e) {
             metadata = Optional.empty();
+            output.ifPresent(out -> out.holdAfter(Long.MAX_VALUE));
             metadataGap = Optional.of("the metadata log cannot be followed: " + e.getMessage());
             gap(TraceGap.Kind.METADATA, "", "", metadataGap.get());
         }
@@ -362,10 +364,12 @@ final class TrafficDecoder {
     }
 
     private void metadataChange(CommittedMetadata.Change change, boolean initial) {
-        output.ifPresent(out -> add(
-                out,
-                new MetadataChange(
-                        out.nextSequence(), timeNanos, eventsBefore, change.offset(), initial, change.state())));
+        output.ifPresent(out -> {
+            var entry = new MetadataChange(
+                    out.nextSequence(), timeNanos, eventsBefore, change.offset(), initial, change.state());
+            out.insert(entry, initial ? Long.MAX_VALUE : change.earliestSequence());
+            feed.recorded(entry);
+        });
     }
 
     private void gap(TraceGap.Kind kind, String from, String to, String detail) {

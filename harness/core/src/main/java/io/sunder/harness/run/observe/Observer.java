@@ -7,6 +7,7 @@ import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.observe.ClusterView.PartitionView;
 import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.histories.history.event.ObserverEvent.Source;
+import io.sunder.workloads.client.PollRate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,12 +42,14 @@ public final class Observer implements AutoCloseable {
     private static final Duration LOG_DIRS_INTERVAL = Duration.ofMillis(500);
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
     /** Responses older than this are stale. */
-    private static final long MAX_RESPONSE_AGE_NANOS = Duration.ofMillis(700).toNanos();
+    private static final Duration MAX_RESPONSE_AGE = Duration.ofMillis(700);
 
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
     /** {@code asOfEvent} is the next unused event index when the request was sent. */
     private record Response(long nanos, long asOfEvent, Map<String, PartitionView> states, Map<String, Long> served) {}
+
+    private record Merged(Map<Integer, Map<String, PartitionView>> states, ClusterView view) {}
 
     private final List<ObserverConnection> connections = new CopyOnWriteArrayList<>();
     private final Map<Integer, Response> responses = new ConcurrentHashMap<>();
@@ -54,16 +57,23 @@ public final class Observer implements AutoCloseable {
     private final ScheduledExecutorService threads;
     private final LongSupplier nanoTime;
     private final Brokers brokers;
+    private final PollRate rate;
     private final Target.RecoveryCriterion recoveryCriterion;
     /** Polling starts before the history is opened. */
     private volatile LongSupplier nextIndex = () -> 0;
 
     private volatile Consumer<String> onFailure = problem -> {};
     private volatile long outdatedUntilEvent = -1;
+    private volatile Merged merged = new Merged(Map.of(), ClusterView.merge(Map.of()));
 
     /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
     public Observer(
-            Brokers brokers, Target.RecoveryCriterion recoveryCriterion, List<String> topics, LongSupplier nanoTime) {
+            Brokers brokers,
+            Target.RecoveryCriterion recoveryCriterion,
+            List<String> topics,
+            PollRate rate,
+            LongSupplier nanoTime) {
+        this.rate = rate;
         this.nanoTime = nanoTime;
         this.brokers = brokers;
         this.recoveryCriterion = recoveryCriterion;
@@ -75,12 +85,12 @@ public final class Observer implements AutoCloseable {
         });
         for (int broker : brokers.numbers()) {
             ObserverConnection connection = connect(broker);
-            repeat(INTERVAL, () -> pollMetadata(broker, connection));
+            repeat(rate.interval(INTERVAL), () -> pollMetadata(broker, connection));
         }
     }
 
     private ObserverConnection connect(int broker) {
-        ObserverConnection connection = new ObserverConnection(brokers, broker, REQUEST_TIMEOUT);
+        ObserverConnection connection = new ObserverConnection(brokers, broker, rate.interval(REQUEST_TIMEOUT));
         connections.add(connection);
         return connection;
     }
@@ -95,16 +105,15 @@ public final class Observer implements AutoCloseable {
         });
     }
 
-    /** Starts recording the merged view every {@link #INTERVAL}, even if it is empty. */
+    /** Starts recording the merged view every {@link #INTERVAL}. */
     public void recordMetadata(RunJournal journal) {
         nextIndex = journal::nextIndex;
         onFailure = journal::lostEvidence;
-        repeat(INTERVAL, () -> {
+        repeat(rate.interval(INTERVAL), () -> {
             Map<Integer, Response> fresh = fresh();
             journal.observed(
                     Source.CLUSTER,
-                    ClusterView.merge(states(fresh))
-                            .toReports(broker -> Objects.requireNonNull(fresh.get(broker)).asOfEvent));
+                    merge(fresh).toReports(broker -> Objects.requireNonNull(fresh.get(broker)).asOfEvent));
         });
     }
 
@@ -112,7 +121,9 @@ public final class Observer implements AutoCloseable {
     public void recordReplicas(List<String> partitions, RunJournal journal) {
         for (int broker : brokers.numbers()) {
             ReplicaPoller poller = new ReplicaPoller(broker, connect(broker), partitions);
-            repeat(OFFSETS_INTERVAL, () -> journal.observed(Source.REPLICA, poller.poll(journal.nextIndex())));
+            repeat(
+                    rate.interval(OFFSETS_INTERVAL),
+                    () -> journal.observed(Source.REPLICA, poller.poll(journal.nextIndex())));
         }
     }
 
@@ -136,7 +147,7 @@ public final class Observer implements AutoCloseable {
         for (int broker : brokers.numbers()) {
             ObserverConnection connection = connect(broker);
             Set<String> offline = new HashSet<>();
-            repeat(LOG_DIRS_INTERVAL, () -> {
+            repeat(rate.interval(LOG_DIRS_INTERVAL), () -> {
                 long asOfEvent = journal.nextIndex();
                 for (LogDirState directory : connection.logDirs().orElse(List.of())) {
                     if (directory.online()) {
@@ -166,7 +177,19 @@ public final class Observer implements AutoCloseable {
 
     /** Returns the latest view. */
     public ClusterView view() {
-        return ClusterView.merge(states(fresh()));
+        return merge(fresh());
+    }
+
+    /** A connection returns the same map while its broker's metadata is unchanged, so the comparison is cheap. */
+    private ClusterView merge(Map<Integer, Response> fresh) {
+        Map<Integer, Map<String, PartitionView>> states = states(fresh);
+        Merged last = merged;
+        if (last.states.equals(states)) {
+            return last.view;
+        }
+        ClusterView view = ClusterView.merge(states);
+        merged = new Merged(states, view);
+        return view;
     }
 
     /** Returns the latest state of a partition, or empty if no broker described it recently. */
@@ -246,7 +269,8 @@ public final class Observer implements AutoCloseable {
 
     private boolean isFresh(Response response) {
         return response.asOfEvent() > outdatedUntilEvent
-                && nanoTime.getAsLong() - response.nanos() <= MAX_RESPONSE_AGE_NANOS;
+                && nanoTime.getAsLong() - response.nanos()
+                        <= rate.interval(MAX_RESPONSE_AGE).toNanos();
     }
 
     /** Runs a task periodically until this observer is closed. */

@@ -10,6 +10,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -66,6 +68,8 @@ public final class ObserverConnection implements Closeable {
     private final Brokers brokers;
     private final int broker;
     private final BrokerConnection connection;
+    private Collection<MetadataResponseTopic> lastTopics = List.of();
+    private Map<String, PartitionView> lastViews = Map.of();
 
     public ObserverConnection(Brokers brokers, int broker, Duration timeout) {
         this.brokers = brokers;
@@ -76,7 +80,13 @@ public final class ObserverConnection implements Closeable {
     /** Returns the broker's view of the topics' partitions, omitting unknown topics; empty if the request times out. */
     Optional<Map<String, PartitionView>> describe(List<String> topics) {
         return send(new MetadataRequest.Builder(topics, false), MetadataResponse.class)
-                .map(this::views);
+                .map(response -> {
+                    if (!response.data().topics().equals(lastTopics)) {
+                        lastTopics = response.data().topics();
+                        lastViews = Collections.unmodifiableMap(views(response));
+                    }
+                    return lastViews;
+                });
     }
 
     /** Returns the broker's view of all partitions and the ids of their topics; empty if the request times out. */
@@ -183,6 +193,7 @@ public final class ObserverConnection implements Closeable {
 
     private Map<String, PartitionView> views(MetadataResponse response) {
         Map<String, PartitionView> views = new HashMap<>();
+        Map<List<Integer>, List<Integer>> translated = new HashMap<>();
         for (MetadataResponse.TopicMetadata topic : response.topicMetadata()) {
             for (MetadataResponse.PartitionMetadata partition : topic.partitionMetadata()) {
                 views.put(
@@ -190,8 +201,8 @@ public final class ObserverConnection implements Closeable {
                         new PartitionView(
                                 number(partition.leaderId),
                                 partition.leaderEpoch.orElse(-1),
-                                numbers(partition.inSyncReplicaIds),
-                                numbers(partition.replicaIds)));
+                                translated.computeIfAbsent(partition.inSyncReplicaIds, this::numbers),
+                                translated.computeIfAbsent(partition.replicaIds, this::numbers)));
             }
         }
         return views;
@@ -276,7 +287,7 @@ public final class ObserverConnection implements Closeable {
             return Map.of();
         }
         Map<TopicPartition, FetchRequest.PartitionData> requested =
-                new TreeMap<>(Comparator.comparing(TopicPartition::toString));
+                new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
         ends.forEach((name, end) -> requested.put(
                 PartitionNames.parse(name),
                 new FetchRequest.PartitionData(

@@ -35,6 +35,11 @@ import java.util.stream.Collectors;
  * run's monotonic time, which is zero when the journal is created. Thread-safe.
  */
 public final class RunJournal implements AutoCloseable {
+    /** All states are confirmed this often, or less often if there are many. */
+    private static final long CONFIRMATION_NANOS = 1_000_000_000;
+
+    private static final long NANOS_PER_CONFIRMED_STATE = 5_000_000;
+
     private final Path file;
     private final HistoryHeader header;
     private final Console console;
@@ -45,6 +50,8 @@ public final class RunJournal implements AutoCloseable {
     private final ObservedIncarnations incarnations = new ObservedIncarnations();
     private final Set<String> losses = new HashSet<>();
     private final AtomicInteger suspensions = new AtomicInteger();
+    private final ChangedReports changes = new ChangedReports();
+    private long confirmedNanos;
     private boolean closed;
     private volatile Optional<RunException> aborted = Optional.empty();
 
@@ -114,12 +121,23 @@ public final class RunJournal implements AutoCloseable {
         }
     }
 
-    /** Records reports on partitions, under their names in the history. Called several times a second. */
+    /** Records the changes in reports on partitions, under their names in the history. Called several times a second. */
     public synchronized void observed(Source source, Map<PartitionName, PartitionReport> reports) {
-        Map<PartitionName, PartitionReport> renamed = incarnations.rename(reports);
-        if (source != Source.REPLICA || !renamed.isEmpty()) {
-            observed(new ObserverEvent.PartitionReports(source, renamed));
+        if (nanos() - confirmedNanos >= Math.max(CONFIRMATION_NANOS, changes.size() * NANOS_PER_CONFIRMED_STATE)) {
+            confirmStates();
         }
+        changes.select(source, incarnations.rename(reports), nextIndex()).forEach(this::observed);
+    }
+
+    /** Lets the next reports prove that nothing has changed, for a check of the history so far. */
+    private synchronized void confirmStates() {
+        confirmedNanos = nanos();
+        changes.confirmAll(nextIndex() - 1);
+    }
+
+    /** Records the last repetition of each state. Call this before a state ends without a further report. */
+    public synchronized void flushStates() {
+        changes.flush().forEach(this::observed);
     }
 
     /** Records the start or the exit of a node, and prints an exit that Sunder did not cause. */
@@ -136,6 +154,7 @@ public final class RunJournal implements AutoCloseable {
     /** Records that a partition no longer exists. */
     public void gone(String partition) {
         console.note(partition + " is gone: the cluster reports that it does not exist");
+        flushStates();
         observed(Source.CLUSTER, Map.of(new PartitionName(partition), new PartitionReport.Gone()));
     }
 
@@ -157,6 +176,7 @@ public final class RunJournal implements AutoCloseable {
     /** Records that a fault was injected, took effect or was healed. */
     public void fault(FaultEvent event) {
         recorder.record(event);
+        confirmStates();
         if (event instanceof FaultEvent.Begun begun) {
             print("begin", event, begun.trigger().map(trigger -> "since " + trigger));
         } else if (event instanceof FaultEvent.Witnessed seen) {
@@ -224,6 +244,9 @@ public final class RunJournal implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        if (recorder.failure().isEmpty()) {
+            flushStates();
+        }
         closed = true;
         recorder.close();
     }

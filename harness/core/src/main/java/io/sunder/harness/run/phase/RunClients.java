@@ -8,11 +8,13 @@ import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.RunJournal;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunContext;
+import io.sunder.harness.run.plan.RunWorkload;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.workloads.adapter.AdapterHello;
 import io.sunder.workloads.adapter.ProgramClients;
+import io.sunder.workloads.client.PollRate;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.workload.TxnWorkload;
@@ -36,6 +38,7 @@ public final class RunClients implements AutoCloseable {
     private final Optional<ProgramClients> programs;
     private final Optional<OrphanGuard> guard;
     private final Optional<AdapterHello> hello;
+    private final PollRate pollRate;
 
     private volatile Optional<RunJournal> journal = Optional.empty();
 
@@ -43,6 +46,7 @@ public final class RunClients implements AutoCloseable {
     public RunClients(RunContext run) {
         Scenario scenario = run.scenario();
         Console console = run.console();
+        this.pollRate = RunWorkload.pollRate(scenario);
         Set<String> configured = ConcurrentHashMap.newKeySet();
         configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
         configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
@@ -139,7 +143,7 @@ public final class RunClients implements AutoCloseable {
     }
 
     KafkaClients kafka() {
-        return programs.isPresent() ? programs.get() : KafkaClients.network();
+        return programs.isPresent() ? programs.get() : KafkaClients.network(pollRate);
     }
 
     @Override

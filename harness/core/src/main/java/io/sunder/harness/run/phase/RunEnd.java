@@ -23,17 +23,21 @@ import io.sunder.histories.history.event.NemesisEvent.ClientsAwaited;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.history.event.RecoveryReport;
+import io.sunder.histories.history.event.RecoveryReport.PartitionStatus;
 import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.workload.FinalReader;
+import io.sunder.workloads.workload.FinalReader.PartitionExtent;
 import io.sunder.workloads.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The final phase of a run: heals all faults, waits for the cluster to recover, drains in-flight requests and performs
@@ -42,6 +46,8 @@ import java.util.stream.Collectors;
 final class RunEnd {
     /** The timeout of each step after a stop request. After Ctrl-C, the run must finish within 15 seconds. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int MAX_LISTED_PARTITIONS = 12;
 
     private final TestBed bed;
     private final FaultScheduler nemesis;
@@ -136,8 +142,7 @@ final class RunEnd {
             report = recovery.await(rest).duringOutageOf(down);
         }
         journal.recorder().record(report);
-        report.unrecovered()
-                .forEach(partition -> console.note("not recovered during the outage: " + partition.describe()));
+        noteUnrecovered("not recovered during the outage: ", report);
         if (report.unrecovered().isEmpty() && !report.isStarting()) {
             parts.duringOutage(down);
             if (writable.holds()) {
@@ -173,7 +178,7 @@ final class RunEnd {
         console.progress("healed; waiting for the cluster to recover");
         RecoveryReport report = recovery.await(recovering);
         journal.recorder().record(report);
-        report.unrecovered().forEach(partition -> console.note("not recovered: " + partition.describe()));
+        noteUnrecovered("not recovered: ", report);
         if (!problems.isEmpty()) {
             problems.forEach(console::note);
             journal.note(NoteKind.RECOVERY, problems);
@@ -226,17 +231,44 @@ final class RunEnd {
         workload.stopProducing(stop.isRequested() || !deleted.isEmpty() ? STOP_TIMEOUT : drainTimeout);
         console.progress("reading all partitions again");
         FinalReader.Extent read = read(deleted);
-        String progress = read.partitions().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> entry.getKey() + " " + entry.getValue().reached() + " of "
-                        + entry.getValue().endOffset())
-                .collect(Collectors.joining(", "));
+        String progress = describe(read.partitions());
         console.print("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
                 + (deleted.isEmpty() ? "" : " except for deleted partitions") + ": " + progress
                 + (read.complete()
                         ? ""
                         : read.lastError().map(error -> " (" + error + ")").orElse("")));
         return read.complete() && deleted.isEmpty();
+    }
+
+    /** Lists how far each partition was read. Of many partitions, only the first incomplete ones are listed. */
+    private static String describe(Map<String, PartitionExtent> partitions) {
+        boolean few = partitions.size() <= MAX_LISTED_PARTITIONS;
+        Stream<String> listed = partitions.entrySet().stream()
+                .filter(entry ->
+                        few || entry.getValue().reached() < entry.getValue().endOffset())
+                .sorted(Map.Entry.comparingByKey())
+                .limit(MAX_LISTED_PARTITIONS)
+                .map(entry -> entry.getKey() + " " + entry.getValue().reached() + " of "
+                        + entry.getValue().endOffset());
+        String total = String.format(
+                Locale.ROOT,
+                "%,d of %,d offsets in %,d partitions",
+                partitions.values().stream().mapToLong(PartitionExtent::reached).sum(),
+                partitions.values().stream()
+                        .mapToLong(PartitionExtent::endOffset)
+                        .sum(),
+                partitions.size());
+        return Stream.concat(few ? Stream.empty() : Stream.of(total), listed).collect(Collectors.joining(", "));
+    }
+
+    private void noteUnrecovered(String prefix, RecoveryReport report) {
+        List<PartitionStatus> unrecovered = report.unrecovered();
+        unrecovered.stream()
+                .limit(MAX_LISTED_PARTITIONS)
+                .forEach(partition -> console.note(prefix + partition.describe()));
+        if (unrecovered.size() > MAX_LISTED_PARTITIONS) {
+            console.note(prefix + (unrecovered.size() - MAX_LISTED_PARTITIONS) + " more partitions");
+        }
     }
 
     private FinalReader.Extent read(Set<String> deleted) {

@@ -3,7 +3,7 @@ package io.sunder.harness.run.phase;
 import io.sunder.harness.application.Deployment;
 import io.sunder.harness.application.Instance;
 import io.sunder.harness.application.InstanceLinks;
-import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.cluster.AttachedCluster;
@@ -11,6 +11,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogPositions;
+import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.StartFaults;
 import io.sunder.harness.io.files.AtomicFile;
@@ -21,6 +22,8 @@ import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.trace.TraceRecorder;
+import io.sunder.harness.link.trace.TraceRecorder.MetadataLog;
+import io.sunder.harness.link.trace.TraceRecorder.MetadataLog.Visibility;
 import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.directory.RunException;
@@ -137,11 +140,7 @@ public final class TestBed implements AutoCloseable {
         if (run.scenario().limits().traceMb() > 0) {
             trace.start(
                     mesh,
-                    // The broker of the active controller learns of a commit before any link carries it.
-                    cluster.target()
-                            .jvm()
-                            .filter(any -> !cluster.hasCombinedNodes())
-                            .map(JvmTarget::metadataDecoder),
+                    metadataLog(),
                     run.settings().runtime().replaysExactly()
                             ? TraceRecorder.Mode.INLINE
                             : TraceRecorder.Mode.BACKGROUND);
@@ -162,6 +161,20 @@ public final class TestBed implements AutoCloseable {
                 : "all " + connections + " connections between nodes verified to use them";
         int links = mesh.links().size();
         run.console().print("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
+    }
+
+    /** Returns the metadata log, unless its format is unknown or a single combined node keeps it to itself. */
+    private Optional<MetadataLog> metadataLog() {
+        boolean soleVoter = run.settings().cluster().controllers() == 1
+                || run.scenario().faults().stream()
+                        .flatMap(spec -> spec.fault().declaration().requirements().stream())
+                        .anyMatch(new Requirement.Has(Capability.DYNAMIC_QUORUM)::equals);
+        Visibility ofCombinedNodes = soleVoter ? Visibility.APPENDED : Visibility.REPLICATED;
+        return cluster.target()
+                .jvm()
+                .filter(any -> cluster.hosts().size() > 1 || !cluster.hasCombinedNodes())
+                .map(target -> new MetadataLog(
+                        target.metadataDecoder(), cluster.hasCombinedNodes() ? ofCombinedNodes : Visibility.COMMITTED));
     }
 
     /** Rejects triggers that could never fire, before the nodes start. */

@@ -12,11 +12,13 @@ import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.ClusterView;
 import io.sunder.harness.run.observe.InternalTopics;
 import io.sunder.harness.run.observe.Observer;
+import io.sunder.harness.run.observe.ObserverConnection;
 import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.run.plan.RequestComparison;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunHeader;
 import io.sunder.harness.run.plan.RunProvenance.RunningNodes;
+import io.sunder.harness.run.plan.RunWorkload;
 import io.sunder.harness.run.plan.TopicContracts;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
@@ -28,15 +30,19 @@ import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -45,6 +51,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTopics topics, Observer observer) {
     private static final String UNCLEAN = TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG;
     private static final Duration TOPIC_POLL_INTERVAL = Duration.ofMillis(25);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TOPIC_READY_TIMEOUT = Duration.ofSeconds(30);
 
     /** Creates the topics, and reads the cluster's capabilities and effective settings. */
@@ -191,19 +198,52 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         return new RunningNodes(log, bed.image(), defaults, configuration, warnings);
     }
 
+    /** Waits until all partitions are ready. The timeout starts again whenever a new number of them is. */
     private ClusterView awaitTopics() throws InterruptedException {
-        long deadline = run.clock().nanoTime() + TOPIC_READY_TIMEOUT.toNanos();
-        // On a reused cluster, the internal topics may still be catching up.
-        while (!run.scenario().partitions().stream().allMatch(observer::isRecovered)
-                || !observer.view().partitions().keySet().stream().allMatch(observer::isRecovered)) {
-            if (run.clock().nanoTime() - deadline >= 0) {
+        long deadline = 0;
+        Set<Integer> sizes = new HashSet<>();
+        for (Set<String> pending = pendingPartitions(); !pending.isEmpty(); pending = pendingPartitions()) {
+            if (sizes.add(pending.size())) {
+                deadline = run.clock().nanoTime() + TOPIC_READY_TIMEOUT.toNanos();
+            } else if (run.clock().nanoTime() - deadline >= 0) {
+                String first = pending.iterator().next();
                 throw new RunException("the topics were created, but after " + TOPIC_READY_TIMEOUT.toSeconds()
                         + " s not every partition is ready ("
-                        + YamlValue.keyword(run.settings().cluster().target().recoveryCriterion()) + "): "
-                        + observer.view() + "; see " + run.directory().nodes());
+                        + YamlValue.keyword(run.settings().cluster().target().recoveryCriterion()) + "): " + first
+                        + observer.partition(first).map(state -> ", " + state).orElse("")
+                        + (pending.size() > 1 ? ", and " + (pending.size() - 1) + " more" : "")
+                        + "; see " + run.directory().nodes());
             }
-            run.clock().sleep(TOPIC_POLL_INTERVAL.toNanos());
+            run.clock()
+                    .sleep(RunWorkload.pollRate(run.scenario())
+                            .interval(TOPIC_POLL_INTERVAL)
+                            .toNanos());
         }
         return observer.view();
+    }
+
+    private Set<String> pendingPartitions() {
+        ClusterView view = observer.view();
+        // On a reused cluster, the internal topics may still be catching up.
+        Set<String> pending = new TreeSet<>(view.partitions().keySet());
+        List<String> own = run.scenario().partitions();
+        pending.addAll(own);
+        pending.removeIf(observer::isRecovered);
+        if (pending.isEmpty() && bed.cluster().target().jvm().isPresent()) {
+            // The metadata lists a new replica as in sync long before its broker has created the log.
+            for (int broker : bed.brokers().numbers()) {
+                Set<String> absent = own.stream()
+                        .filter(partition -> view.replicas(partition).contains(broker))
+                        .collect(Collectors.toSet());
+                try (ObserverConnection connection = new ObserverConnection(bed.brokers(), broker, REQUEST_TIMEOUT)) {
+                    absent.removeAll(
+                            absent.isEmpty()
+                                    ? Set.of()
+                                    : connection.endOffsets(absent).keySet());
+                }
+                pending.addAll(absent);
+            }
+        }
+        return pending;
     }
 }

@@ -100,8 +100,11 @@ public final class WorkloadPhase {
                 FaultScheduler nemesis = newNemesis(signals);
                 RecoveringCluster recovering = new RecoveringCluster(
                         run, bed.cluster(), observer, nodes, roles, topics.current(), workload::pauseSending);
-                SuspensionDetector suspensions = new SuspensionDetector(
-                        journal::nanos, System::currentTimeMillis, run.clock(), journal::suspended)) {
+                SuspensionDetector suspensions =
+                        new SuspensionDetector(journal::nanos, System::currentTimeMillis, run.clock(), gap -> {
+                            workload.restartSchedule();
+                            journal.suspended(gap);
+                        })) {
             bed.startFaults().writeTo(journal::fault);
             if (run.externalClients().isEmpty()) {
                 topics.allowRecreation(new TopicRecreation.Run(bed, created, journal, observer, workload));

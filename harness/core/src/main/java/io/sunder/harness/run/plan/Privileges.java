@@ -53,6 +53,7 @@ public final class Privileges {
         Privilege.ofTarget("target", scenario.target()).ifPresent(found::add);
         new TreeMap<>(scenario.cluster().images()).values().forEach(this::addImage);
         addSettings("properties", scenario.cluster().properties());
+        scenario.cluster().jvm().options().forEach(option -> add(Kind.PROGRAM, "jvm, options", option));
         scenario.topics().forEach(topic -> addSettings("topic " + topic.name(), topic.config()));
         String client = scenario.workload().get(Workload.CLIENT);
         if (ClientChoice.isCommand(client)) {

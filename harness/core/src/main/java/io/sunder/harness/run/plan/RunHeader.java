@@ -11,11 +11,15 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.ProgressLimits;
 import io.sunder.histories.history.Provenance;
 import io.sunder.workloads.application.Application;
+import io.sunder.workloads.workload.TxnWorkload;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Builds the history header, which identifies the run and the contracts that its topics have at the start. */
 public final class RunHeader {
@@ -66,6 +70,7 @@ public final class RunHeader {
                                 scenario.limits().minAcknowledged(),
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario))
+                        .requesting(load(scenario.workload()))
                         .allowingLostEvidence(scenario.limits().allowLostEvidence()),
                 Optional.empty(),
                 Optional.of(provenance));
@@ -88,7 +93,18 @@ public final class RunHeader {
                 OptionalLong.of(RunWorkload.stallLimit(scenario).toMillis()),
                 scenario.limits().maxUnavailable().stream()
                         .mapToLong(Duration::toMillis)
-                        .findFirst());
+                        .findFirst(),
+                scenario.limits().maxSendLatency().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, limit -> limit.getValue().toMillis())));
+    }
+
+    /** The rate also counts commits of offsets, and an application's input may end or go elsewhere. */
+    private static Optional<HistoryHeader.Load> load(WorkloadSettings workload) {
+        boolean onlySends = workload.application().isEmpty() && workload.get(TxnWorkload.OFFSET_COMMITTERS) == 0;
+        return Optional.of(workload.get(Workload.RATE))
+                .filter(rate -> rate > 0 && onlySends)
+                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop()));
     }
 
     public static boolean isIdempotent(Scenario scenario) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A scenario and the settings for running it.
@@ -141,7 +142,8 @@ public record RunSettings(
                 .withProperties(properties)
                 .withSecurity(scenario.cluster().security())
                 .withReadyTimeout(readyTimeout)
-                .withJvmOptions(jvmOptions)
+                .withJvmOptions(Stream.concat(new JvmSizing(scenario).nodeOptions().stream(), jvmOptions.stream())
+                        .toList())
                 .withFaultSupport(scenario.faultSupport());
     }
 

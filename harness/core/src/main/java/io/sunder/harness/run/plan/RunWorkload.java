@@ -6,6 +6,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.PartitionNames;
+import io.sunder.workloads.client.PollRate;
 import io.sunder.workloads.workload.RunningWorkload.BrokerAddress;
 import io.sunder.workloads.workload.RunningWorkload.ClusterAddresses;
 import io.sunder.workloads.workload.StallLimit;
@@ -37,6 +38,10 @@ public final class RunWorkload {
     /** Returns the longest stall after the last heal that the scenario's timeouts and backoffs explain. */
     public static Duration stallLimit(Scenario scenario) {
         return StallLimit.of(settings(scenario, Map.of()), scenario.cluster().properties());
+    }
+
+    public static PollRate pollRate(Scenario scenario) {
+        return PollRate.ofPartitions(scenario.plannedPartitions().size());
     }
 
     /** Returns how long the run waits for the sends in flight before the final read. */

@@ -49,7 +49,7 @@ public record TopicContracts(Scenario scenario, RunHeader.EffectiveSettings sett
                         || scenario.workload().application().isPresent()
                 ? OptionalLong.empty()
                 : OptionalLong.of(
-                        (long) scenario.workload().get(Workload.RECORD_SIZE) + WorkloadRecords.MAX_OVERHEAD_BYTES);
+                        (long) scenario.workload().payloads().maxBytes() + WorkloadRecords.MAX_OVERHEAD_BYTES);
         Duration maxAge =
                 TopicGuarantees.DEFAULT_MAX_AGE.plus(scenario.limits().time()).plus(clockSkew);
         try {

@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,7 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
     /** The existing partitions of the scenario, and the other observed ones, such as those of the coordinators. */
     private final Set<String> partitions = new TreeSet<>();
 
-    private List<String> unrecovered = List.of();
+    private Set<String> unrecovered = Set.of();
     private OptionalLong controllerResponseNanos = OptionalLong.empty();
 
     public RecoveringCluster(
@@ -100,7 +101,7 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
         partitions.addAll(described);
         partitions.removeAll(missing.confirmed());
         Predicate<String> recovered = down.isEmpty() ? this::isRecovered : recoveredAroundOutage();
-        unrecovered = partitions.stream().filter(recovered.negate()).toList();
+        unrecovered = partitions.stream().filter(recovered.negate()).collect(Collectors.toCollection(TreeSet::new));
         if (unrecovered.isEmpty() && isControllerStarting()) {
             pollController();
         }

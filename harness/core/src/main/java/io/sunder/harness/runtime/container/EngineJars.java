@@ -20,7 +20,8 @@ final class EngineJars {
     static List<String> command(Class<?> main) {
         return List.of(
                 "java",
-                "-Xmx128m",
+                "-Xms16m",
+                "-Xmx1g", // for the batch headers of the largest fetches
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "-XX:TieredStopAtLevel=1",

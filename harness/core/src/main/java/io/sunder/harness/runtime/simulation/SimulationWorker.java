@@ -124,6 +124,10 @@ public final class SimulationWorker implements AutoCloseable {
 
     /** The JVM itself prints some lines to standard output, such as the port of the debugger. */
     private static WorkerMessage parse(String line, String runDirectory) {
+        if (line.startsWith("Terminating due to java.lang.OutOfMemoryError")) {
+            return new WorkerMessage(
+                    Kind.FAILED, "the simulation worker ran out of memory; raise heap-mb under jvm in the scenario");
+        }
         WorkerMessage message = line.startsWith("{")
                 ? JsonMapper.shared().readValue(line, WorkerMessage.class)
                 : new WorkerMessage(Kind.OUTPUT, "worker    " + line);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.application.ApplicationRun;
@@ -67,8 +68,13 @@ class ApplicationFindingsTest {
                 .instance(1, InstanceState.KILLED)
                 .write(directory, ApplicationRun.output(10, 99));
 
-        String html =
-                RunReport.of(HistoryCheck.examine(history), history, Optional.empty(), BrokerLogs.NONE, directory);
+        String html = RunReport.of(
+                HistoryCheck.examine(history),
+                new ReportPreparation(),
+                history,
+                Optional.empty(),
+                BrokerLogs.NONE,
+                directory);
 
         assertThat(html)
                 .contains(

@@ -57,7 +57,7 @@ class CaptureMergerTest {
         first.add(batch(0, 100, true, 20));
         second.add(batch(0, 200, false, 10, 30));
 
-        assertThatThrownBy(merger::poll).hasMessageContaining("exceeded the capture buffer");
+        assertThatThrownBy(merger::poll).hasMessageContaining("were not read in time");
         assertThat(engineTimes).containsExactly(10L, 20L);
     }
 

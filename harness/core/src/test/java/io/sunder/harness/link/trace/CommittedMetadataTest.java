@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.metadata.KafkaMetadataDecoder;
+import io.sunder.harness.link.trace.TraceRecorder.MetadataLog;
 import io.sunder.histories.trace.EntryText;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
@@ -33,7 +34,8 @@ class CommittedMetadataTest {
     private static final Uuid ORDERS = new Uuid(7, 8);
 
     private final TopicNames names = new TopicNames();
-    private final CommittedMetadata log = new CommittedMetadata(new KafkaMetadataDecoder(), names);
+    private final CommittedMetadata log =
+            new CommittedMetadata(new MetadataLog(new KafkaMetadataDecoder(), MetadataLog.Visibility.COMMITTED), names);
 
     @BeforeEach
     void createTopic() {
@@ -59,8 +61,10 @@ class CommittedMetadataTest {
         var response = new PartitionData()
                 .setHighWatermark(highWatermark)
                 .setRecords(MemoryRecords.withRecords(offset, Compression.NONE, epoch, records));
-        return describe(
-                log.fetched(new FetchPartition().setFetchOffset(offset).setLastFetchedEpoch(lastEpoch), response));
+        return describe(log.fetched(
+                new CommittedMetadata.Exchange(
+                        new FetchApi.Position(MetadataChange.LOG, offset, -1, lastEpoch, -1, 1), -1, -1),
+                response));
     }
 
     private static SimpleRecord record(ApiMessage message) {

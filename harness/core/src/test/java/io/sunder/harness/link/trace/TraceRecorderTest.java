@@ -32,13 +32,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -274,24 +280,39 @@ class TraceRecorderTest extends TracedLinks {
     }
 
     @Test
-    void failsForGoodIfArrivingFramesExceedTheMemoryOfTheCapture() throws IOException {
+    void noBacklogEndsTheTrace() throws IOException {
         start(LinkMesh.embedded());
         begin(NO_LIMIT);
-        byte[] incomplete = produce();
-        ByteBuffer.wrap(incomplete).putInt(12 << 20);
-        connect(CLIENT).request(incomplete);
-        connect(CLIENT).request(incomplete);
-        connect(CLIENT).request(produce());
-        assertThat(finish()).containsExactly(PRODUCE);
-        assertThat(recorder.hasFailed()).isFalse();
+        var value = new SimpleRecord(new byte[50 << 20]);
+        FetchResponseData backlog = fetched(10);
+        backlog.responses()
+                .get(0)
+                .partitions()
+                .get(0)
+                .setRecords(MemoryRecords.withRecords(10, Compression.NONE, 4, value));
+        List<Wire> wires = List.of(connect(CLIENT), connect(CLIENT), connect(CLIENT), connect(CLIENT));
+        List<CompletableFuture<Void>> received = new ArrayList<>();
+        byte[] request = request(fetch(0, Map.of(0, 10)), 17);
+        byte[] response = response(backlog, 17);
+        ExecutorService readers = Executors.newCachedThreadPool();
+        closing(readers::shutdownNow);
 
-        connect(CLIENT).request(incomplete);
+        // All four responses are under way at once.
+        for (Wire wire : wires) {
+            wire.request(request);
+            received.add(CompletableFuture.runAsync(
+                    () -> assertThatNoException().isThrownBy(() -> skipFrame(wire.client())), readers));
+            wire.server().getOutputStream().write(response, 0, response.length - 1);
+        }
+        for (Wire wire : wires) {
+            wire.server().getOutputStream().write(response[response.length - 1]);
+        }
+        received.forEach(CompletableFuture::join);
 
-        await().until(recorder::hasFailed);
-        begin(NO_LIMIT);
-        assertThat(losses).singleElement().asString().contains("capture buffer");
-        finish();
-        assertThat(summary.status()).isEqualTo(TraceSummary.Status.TRUNCATED);
+        assertThat(finish())
+                .filteredOn("1>client Fetch response: orders-0 offset 10 of epoch 4, high watermark 10"::equals)
+                .hasSize(4);
+        assertThat(losses).isEmpty();
     }
 
     @Test

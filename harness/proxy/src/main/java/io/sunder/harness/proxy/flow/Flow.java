@@ -12,13 +12,16 @@ import io.sunder.harness.proxy.frame.ProtocolState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
  * One direction of a connection: from the source socket, through one stage per toxic, to the sink. Reading from the
- * source is suspended while the first stage is full. All methods run on the connection's event loop.
+ * source is suspended while the first stage or the capture is full. All methods run on the connection's event loop.
  */
 public final class Flow {
+    private static final long CAPTURE_RETRY_MS = 5;
+
     private final ProxiedConnection connection;
     private final Stream direction;
     private final Channel source;
@@ -36,6 +39,7 @@ public final class Flow {
     private boolean terminated;
     private boolean finished;
     private boolean advancing;
+    private boolean awaitingCapture;
 
     /**
      * A toxic and its stage in this flow.
@@ -170,8 +174,17 @@ public final class Flow {
         updateReading();
     }
 
+    private void retryReading() {
+        awaitingCapture = false;
+        updateReading();
+    }
+
     private void updateReading() {
-        boolean shouldRead = connection.isEstablished() && !gate.isClosed() && frames.accepting();
+        if (!awaitingCapture && tap.isBackedUp() && source.isActive()) {
+            awaitingCapture = true;
+            var unused = loop().schedule(this::retryReading, CAPTURE_RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+        boolean shouldRead = connection.isEstablished() && !gate.isClosed() && frames.accepting() && !awaitingCapture;
         if (source.config().isAutoRead() != shouldRead) {
             source.config().setAutoRead(shouldRead);
         }

@@ -11,4 +11,7 @@ public interface CaptureSource {
     default boolean isInProcess() {
         return false;
     }
+
+    /** Tells an engine in this process that nobody drains it any more. Another one notices that after a timeout. */
+    default void abandon() {}
 }

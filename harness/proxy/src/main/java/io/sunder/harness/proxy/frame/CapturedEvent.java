@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  * @param frame numbers the captured frames of a connection; 0 for an event of the whole connection
  * @param handling what the engine did with a frame; for {@link Kind#RELEASE}, either forwarded or dropped
  * @param size the size of the frame, with its size prefix
- * @param bytes the frame without its size prefix; only its start if it is too large
+ * @param bytes the {@linkplain FrameCopy copy} of the frame
  */
 public record CapturedEvent(
         Kind kind,
@@ -35,10 +35,5 @@ public record CapturedEvent(
         /** The connection carries something other than Kafka frames from here on. No frames follow. */
         UNREADABLE,
         CLOSED
-    }
-
-    /** Returns whether {@link #bytes} has the whole frame. */
-    public boolean isComplete() {
-        return bytes.remaining() + Integer.BYTES == size;
     }
 }

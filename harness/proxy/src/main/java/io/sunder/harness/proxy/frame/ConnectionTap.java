@@ -1,11 +1,15 @@
 package io.sunder.harness.proxy.frame;
 
 import io.sunder.harness.proxy.frame.CapturedEvent.Kind;
+import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** What the two {@link FlowTap}s of a connection share. Confined to the connection's event loop. */
 public final class ConnectionTap {
@@ -16,11 +20,10 @@ public final class ConnectionTap {
     private final String proxy;
     private final ProtocolState protocolState;
     private final long connection;
-    /** The correlation ids of the selected requests that have no response yet. */
-    private final ArrayDeque<Integer> inFlight = new ArrayDeque<>();
+    /** The selected requests that have no response yet. */
+    private final ArrayDeque<RequestHead> inFlight = new ArrayDeque<>();
 
     private long frames;
-    private long reservedBytes;
     private boolean stopped;
     private boolean open;
 
@@ -49,30 +52,31 @@ public final class ConnectionTap {
         }
     }
 
-    boolean selectsRequest(short apiKey, int correlationId) {
-        if (!capture.selectsApi(apiKey)) {
-            return false;
+    Optional<FrameCopy> selectRequest(ByteBuffer head, int length) {
+        if (head.remaining() < FrameSplitter.HEAD_BYTES || !capture.selectsApi(head.getShort(0))) {
+            return Optional.empty();
         }
         if (inFlight.size() == MAX_IN_FLIGHT) {
             inFlight.remove();
         }
-        return inFlight.add(correlationId);
+        var request = new RequestHead(head.getShort(0), head.getShort(Short.BYTES), head.getInt(Integer.BYTES), "");
+        inFlight.add(request);
+        return Optional.of(new FrameCopy(ApiKeys.forId(request.apiKey()), request.version(), true, length));
     }
 
-    boolean selectsResponse(int correlationId) {
-        return inFlight.removeLastOccurrence(correlationId);
+    Optional<FrameCopy> selectResponse(ByteBuffer head, int length) {
+        for (Iterator<RequestHead> requests = inFlight.descendingIterator(); requests.hasNext(); ) {
+            RequestHead request = requests.next();
+            if (request.correlationId() == head.getInt(0)) {
+                requests.remove();
+                return Optional.of(new FrameCopy(ApiKeys.forId(request.apiKey()), request.version(), false, length));
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Reserves memory for the copy of a frame, until {@link #free} is called or the connection is closed. */
-    boolean reserve(int bytes) {
-        boolean reserved = capture.reserve(bytes);
-        reservedBytes += reserved ? bytes : 0;
-        return reserved;
-    }
-
-    void free(long bytes) {
-        reservedBytes -= bytes;
-        capture.free(bytes);
+    boolean isBackedUp() {
+        return !stopped && capture.isFull();
     }
 
     boolean isPreviewed() {
@@ -101,7 +105,7 @@ public final class ConnectionTap {
         if (open) {
             open = false;
             stopped = true;
-            free(reservedBytes);
+
             report(Kind.CLOSED);
         }
     }

@@ -5,6 +5,7 @@ import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -62,6 +63,11 @@ public final class FlowTap {
         }
     }
 
+    /** Returns whether the flow must not read from its source for now; see {@link FrameCapture#isFull}. */
+    public boolean isBackedUp() {
+        return connection.isBackedUp();
+    }
+
     /** Returns whether {@link #preview} can keep a frame waiting. */
     public boolean isPreviewed() {
         return connection.isPreviewed();
@@ -75,7 +81,6 @@ public final class FlowTap {
     /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
     public List<CompletableFuture<Handling>> preview() {
         return unreported.stream()
-                .filter(frame -> frame.bytes.remaining() + Integer.BYTES == frame.size)
                 .flatMap(frame -> connection.preview(requests, frame.bytes.slice()).stream())
                 .toList();
     }
@@ -166,46 +171,26 @@ public final class FlowTap {
     }
 
     private final class Incoming implements FrameSplitter.Listener {
-        private int reservedBytes;
-
         @Override
-        public boolean selects(ByteBuffer head) {
-            return requests
-                    ? head.remaining() == Long.BYTES
-                            && connection.selectsRequest(head.getShort(0), head.getInt(Integer.BYTES))
-                    : connection.selectsResponse(head.getInt(0));
+        public Optional<FrameCopy> select(ByteBuffer head, int length) {
+            return requests ? connection.selectRequest(head, length) : connection.selectResponse(head, length);
         }
 
         @Override
-        public boolean reserve(int bytes) {
-            reservedBytes = connection.reserve(bytes) ? bytes : 0;
-            return reservedBytes > 0;
-        }
-
-        @Override
-        public void complete(int size, ByteBuffer copy) {
-            if (copy.hasRemaining()) {
-                connection.free(reservedBytes);
-                reservedBytes = 0;
-                unreported.add(new Arrived(received, size, copy));
-            }
+        public void complete(int size, Optional<ByteBuffer> copy) {
+            copy.ifPresent(bytes -> unreported.add(new Arrived(received, size, bytes)));
             received++;
         }
     }
 
     private final class Outgoing implements FrameSplitter.Listener {
         @Override
-        public boolean selects(ByteBuffer head) {
-            return false;
+        public Optional<FrameCopy> select(ByteBuffer head, int length) {
+            return Optional.empty();
         }
 
         @Override
-        public boolean reserve(int bytes) {
-            return false;
-        }
-
-        @Override
-        public void complete(int size, ByteBuffer copy) {
+        public void complete(int size, Optional<ByteBuffer> copy) {
             if (!held.isEmpty() && held.element().index() == forwarded) {
                 connection.release(held.remove().frame(), Handling.FORWARDED);
             } else if (!inTransit.isEmpty() && inTransit.element().index == forwarded) {

@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * The bounded queue in which an engine leaves copies of frames for the protocol trace. The event loops only copy bytes;
- * whoever drains the queue decodes and writes them. If the queue is full, capturing stops for good, and traffic is never
- * delayed. Thread-safe.
+ * whoever drains the queue decodes and writes them. While the queue is full, the links wait for that reader.
+ * Thread-safe.
  */
 public final class FrameCapture implements CaptureSource {
-    /**
-     * Bounds the queue together with the copies of frames that are still arriving. With one batch of at most 18 MiB that
-     * is being sent, the capture takes at most 50 MiB of the 128 MiB heap of an engine in a container.
-     */
     private static final long CAPACITY_BYTES = 32L << 20;
+
+    /** A reader that leaves the queue full for this long has failed. Capturing then stops for good. */
+    private static final long READER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final long BATCH_BYTES = 2L << 20;
     private static final int EVENT_OVERHEAD_BYTES = 160;
@@ -74,15 +74,16 @@ public final class FrameCapture implements CaptureSource {
     private final ArrayDeque<CapturedEvent> queue = new ArrayDeque<>();
     private volatile Selection selection = Selection.NOTHING;
     private volatile Context context = Context.REMOTE;
-    private long queuedBytes;
-    private long reservedBytes;
+    private volatile long queuedBytes;
+    private long drainedNanos;
     private long connections;
     private long batches;
     private boolean overflowed;
 
     /** Starts capturing the connections that are opened from now on. */
-    public void start(Selection newSelection, Context newContext) {
+    public synchronized void start(Selection newSelection, Context newContext) {
         context = newContext;
+        drainedNanos = newContext.nanoTime().getAsLong();
         selection = newSelection;
     }
 
@@ -102,25 +103,26 @@ public final class FrameCapture implements CaptureSource {
         return connections++;
     }
 
-    /** Reserves memory for the copy of a frame that is arriving. Returns false if capturing has stopped instead. */
-    synchronized boolean reserve(int bytes) {
-        if (!admits(bytes)) {
-            return false;
-        }
-        reservedBytes += bytes;
-        return true;
+    /** Returns whether the links must wait for the reader. The frames that they have already read are still queued. */
+    boolean isFull() {
+        return queuedBytes > CAPACITY_BYTES && hasReader();
     }
 
-    synchronized void free(long bytes) {
-        reservedBytes -= bytes;
-    }
-
-    private synchronized boolean admits(long bytes) {
-        overflowed |= queuedBytes + reservedBytes + bytes > CAPACITY_BYTES;
+    private synchronized boolean hasReader() {
+        overflowed |= context.nanoTime().getAsLong() - drainedNanos > READER_TIMEOUT_NANOS;
         if (overflowed) {
             selection = Selection.NOTHING;
         }
         return !overflowed;
+    }
+
+    /** Stops capturing for good, because the reader has failed or ended. */
+    @Override
+    public synchronized void abandon() {
+        overflowed = true;
+        selection = Selection.NOTHING;
+        queue.clear();
+        queuedBytes = 0;
     }
 
     void add(
@@ -132,7 +134,7 @@ public final class FrameCapture implements CaptureSource {
             int size,
             ByteBuffer bytes) {
         synchronized (this) {
-            if (!admits(cost(bytes))) {
+            if (overflowed) {
                 return;
             }
             long marker = context.marker().getAsLong();
@@ -158,6 +160,7 @@ public final class FrameCapture implements CaptureSource {
             events.add(oldest);
         }
         long nowNanos = context.nanoTime().getAsLong();
+        drainedNanos = nowNanos;
         long untilNanos = queue.isEmpty() ? nowNanos : queue.element().timeNanos();
         return new CaptureBatch(batches++, nowNanos, untilNanos, overflowed && queue.isEmpty(), events);
     }

@@ -1,36 +1,35 @@
 package io.sunder.harness.proxy.frame;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.Optional;
 
 /** Divides a stream into size-prefixed frames without consuming it, and copies those that a listener selects. */
 final class FrameSplitter {
-    /** Of a larger frame, only the start is copied. */
-    private static final int MAX_COPIED_BYTES = 16 << 20;
-
     /** The API key, version and correlation id of a request. */
-    private static final int HEAD_BYTES = 8;
+    static final int HEAD_BYTES = 8;
 
     /** Receives the frames. */
     interface Listener {
-        /** Returns whether to copy the frame that starts with these bytes: eight, unless the frame is shorter. */
-        boolean selects(ByteBuffer head);
+        /**
+         * Returns an empty copy if a frame is selected.
+         *
+         * @param head its first bytes: eight, unless the frame is shorter
+         * @param length its size without the prefix
+         */
+        Optional<FrameCopy> select(ByteBuffer head, int length);
 
-        /** Returns whether there is memory to copy a selected frame. Otherwise, only its start is copied. */
-        boolean reserve(int bytes);
-
-        /** Called after the last byte of each frame. {@code copy} is empty unless the frame was selected. */
-        void complete(int size, ByteBuffer copy);
+        /** Called after the last byte of each frame, with its size including the prefix. */
+        void complete(int size, Optional<ByteBuffer> copy);
     }
 
     private final Listener listener;
-    private byte[] bytes = new byte[HEAD_BYTES];
+    private final byte[] head = new byte[HEAD_BYTES];
+    private Optional<FrameCopy> copy = Optional.empty();
     private int prefixBytes;
     private int length;
     private int position;
-    private int wanted;
-    private boolean selected;
 
     FrameSplitter(Listener listener) {
         this.listener = listener;
@@ -45,42 +44,42 @@ final class FrameSplitter {
                 if (++prefixBytes == Integer.BYTES && (length < Integer.BYTES || length + Integer.BYTES < 0)) {
                     return false;
                 }
-                wanted = Math.min(HEAD_BYTES, length);
             } else {
-                at += readBody(chunk, at);
+                at += position < Math.min(HEAD_BYTES, length) ? readHead(chunk, at) : readBody(chunk, at);
+                if (position == length) {
+                    endFrame();
+                }
             }
         }
         return true;
     }
 
-    private int readBody(ByteBuf chunk, int at) {
-        boolean copying = position < wanted;
-        int step = Math.min(chunk.writerIndex() - at, (copying ? wanted : length) - position);
-        if (copying) {
-            chunk.getBytes(at, bytes, position, step);
-        }
+    private int readHead(ByteBuf chunk, int at) {
+        int headBytes = Math.min(HEAD_BYTES, length);
+        int step = Math.min(chunk.writerIndex() - at, headBytes - position);
+        chunk.getBytes(at, head, position, step);
         position += step;
-        if (copying && !selected && position == wanted) {
-            selected = listener.selects(ByteBuffer.wrap(bytes, 0, position));
-            if (selected && length <= MAX_COPIED_BYTES && listener.reserve(length)) {
-                wanted = length;
-                bytes = Arrays.copyOf(bytes, length);
-            }
-        }
-        if (position == length) {
-            endFrame();
+        if (position == headBytes) {
+            copy = listener.select(ByteBuffer.wrap(head, 0, headBytes), length);
+            copy.ifPresent(started -> started.add(Unpooled.wrappedBuffer(head), 0, headBytes));
         }
         return step;
     }
 
+    private int readBody(ByteBuf chunk, int at) {
+        int step = Math.min(chunk.writerIndex() - at, length - position);
+        copy.ifPresent(started -> started.add(chunk, at, step));
+        position += step;
+        return step;
+    }
+
     private void endFrame() {
-        ByteBuffer copy = ByteBuffer.wrap(bytes, 0, selected ? wanted : 0);
+        Optional<ByteBuffer> copied = copy.map(FrameCopy::finish);
         int size = Integer.BYTES + length;
-        bytes = selected ? new byte[HEAD_BYTES] : bytes;
+        copy = Optional.empty();
         prefixBytes = 0;
         length = 0;
         position = 0;
-        selected = false;
-        listener.complete(size, copy);
+        listener.complete(size, copied);
     }
 }

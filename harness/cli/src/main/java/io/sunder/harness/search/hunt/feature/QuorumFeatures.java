@@ -1,7 +1,6 @@
 package io.sunder.harness.search.hunt.feature;
 
 import static io.sunder.harness.fault.random.Precondition.COMBINED;
-import static io.sunder.harness.fault.random.Precondition.OPAQUE_METADATA;
 import static io.sunder.harness.fault.random.Precondition.QUORUM;
 import static io.sunder.harness.search.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.harness.search.hunt.feature.Feature.Scope.CLUSTER;
@@ -27,7 +26,7 @@ final class QuorumFeatures {
                             8,
                             (episode, draws) ->
                                     controllers(episode, 3).nodeProperty(Topology.ROLES_PROPERTY, "broker,controller"))
-                    .providing(QUORUM, COMBINED, OPAQUE_METADATA)
+                    .providing(QUORUM, COMBINED)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "three-controllers", 14, (episode, draws) -> controllers(episode, 3))
                     .excluding(QUORUM)

@@ -48,8 +48,7 @@ final class TopicChangeFeatures {
                             "recreated-topic",
                             15,
                             (episode, draws) -> episode.topicConfig("file.delete.delay.ms", draws.oneOf(100, 60_000)))
-                    // KAFKA-19154 is recognized from the metadata log, which the trace of combined nodes lacks.
-                    .excluding(COMBINED)
+
                     // Deleting a tiered topic can block a broker for two minutes, so that the fault is not healed.
                     .excluding(TIERED)
                     .providing(RECREATED_TOPIC)

@@ -1,0 +1,114 @@
+package io.sunder.histories.check.impact;
+
+import io.sunder.histories.check.finding.CheckResult.PartitionImpact;
+import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
+import io.sunder.histories.check.impact.SendTotals.Part;
+import io.sunder.histories.check.index.FaultPeriods;
+import io.sunder.histories.check.index.FaultPeriods.Period;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Percentile;
+import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.FaultImpact.Downtime;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** Builds the {@link FaultImpact} of the time without faults, followed by that of each period of faults. */
+public final class ImpactTable {
+    private final HistoryIndex history;
+    private final Map<Part, SendTotals> sends;
+    private final Map<Integer, PartitionImpact> ofPartitions = new HashMap<>();
+
+    private ImpactTable(HistoryIndex history, List<PartitionSummary> partitions) {
+        this.history = history;
+        this.sends = SendTotals.byPart(history);
+        partitions.stream()
+                .flatMap(partition -> partition.impacts().stream())
+                .forEach(impact -> ofPartitions.merge(impact.period(), impact, PartitionImpacts::combine));
+    }
+
+    /** Returns the rows. There are none unless the history has sends with times, and omits no operation. */
+    public static List<FaultImpact> of(HistoryIndex history, List<PartitionSummary> partitions) {
+        if (!history.expectations().complete()
+                || partitions.stream()
+                        .allMatch(partition -> partition.availability().isEmpty())) {
+            return List.of();
+        }
+        ImpactTable table = new ImpactTable(history, partitions);
+        return IntStream.range(
+                        FaultPeriods.WITHOUT_FAULTS,
+                        history.faultPeriods().all().size())
+                .mapToObj(table::row)
+                .toList();
+    }
+
+    /** Returns a warning if an open loop could not offer its rate. A closed loop is expected to slow down. */
+    public static Optional<String> shortfall(HistoryIndex history, List<FaultImpact> rows) {
+        return history.expectations()
+                .load()
+                .filter(HistoryHeader.Load::openLoop)
+                .flatMap(load -> rows.stream()
+                        .filter(row -> row.fallsShortOf(load.rate()))
+                        .min(Comparator.comparingDouble(FaultImpact::offeredPerSecond))
+                        .map(row -> String.format(
+                                Locale.ROOT,
+                                "only %,.0f of the requested %,d sends per second were offered %s; the producers were blocked, or the machine is too slow",
+                                row.offeredPerSecond(),
+                                load.rate(),
+                                row.faults().isEmpty() ? "without faults" : "during " + row.label())));
+    }
+
+    private FaultImpact row(int position) {
+        Optional<Period> period = Optional.of(position)
+                .filter(any -> position != FaultPeriods.WITHOUT_FAULTS)
+                .map(history.faultPeriods().all()::get);
+        SendTotals active = sends.getOrDefault(new Part(position, false), new SendTotals());
+        SendTotals recovery = sends.getOrDefault(new Part(position, true), new SendTotals());
+        Optional<PartitionImpact> impact = Optional.ofNullable(ofPartitions.get(position));
+        return new FaultImpact(
+                period.stream()
+                        .flatMap(one -> one.faults().stream())
+                        .map(RecordedFault::summary)
+                        .toList(),
+                active.millis(),
+                Optional.of(active)
+                        .filter(any -> active.timed() > 0)
+                        .map(any -> new FaultImpact.Latency(
+                                active.latencyMs(Percentile.P50.percent()),
+                                active.latencyMs(Percentile.P99.percent()))),
+                active.offeredPerSecond(),
+                active.acknowledgedPerSecond(),
+                active.failed() + recovery.failed(),
+                impact.map(PartitionImpact::writtenAnyway).orElse(0L),
+                impact.flatMap(PartitionImpact::writeOutage).map(outage -> explained(outage, true, Optional.empty())),
+                impact.flatMap(
+                        found -> found.readOutage().map(outage -> explained(outage, false, found.readingGroup()))),
+                period.flatMap(ImpactTable::isrRecovery));
+    }
+
+    private Downtime explained(Downtime outage, boolean ofWrites, Optional<String> group) {
+        OutageReasons reasons = new OutageReasons(history, outage.fromMs(), outage.fromMs() + outage.ms());
+        return new Downtime(
+                outage.partition(),
+                outage.fromMs(),
+                outage.ms(),
+                ofWrites ? reasons.ofWrites(outage.partition()) : reasons.ofReads(outage.partition(), group));
+    }
+
+    private static Optional<FaultImpact.IsrRecovery> isrRecovery(Period period) {
+        if (period.isrFullNanos().isEmpty() || period.healNanos() == FaultPeriods.NEVER) {
+            return Optional.empty();
+        }
+        return Optional.of(new FaultImpact.IsrRecovery(period.isrFullNanos().stream()
+                .filter(nanos -> nanos != FaultPeriods.NEVER)
+                .map(nanos -> TimeUnit.NANOSECONDS.toMillis(nanos - period.healNanos()))
+                .findAny()));
+    }
+}

@@ -1,0 +1,108 @@
+package io.sunder.histories.check.impact;
+
+import io.sunder.histories.check.index.FaultPeriods;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.index.SendSlots;
+import io.sunder.histories.check.index.SendSlots.Slot;
+import io.sunder.histories.check.index.SendWindows;
+import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.IntCountsHistogram;
+
+/** The sends of the slots in one part of a run. */
+final class SendTotals {
+    private final IntCountsHistogram latencies = SendSlots.newHistogram();
+    private long nanos;
+    private long offered;
+    private long acknowledged;
+    private long failed;
+    private long unacknowledged;
+    private long due;
+    private int slots;
+    private boolean suspended;
+
+    /** A part of a run: the active time of a fault's period or its recovery, or the time without faults. */
+    record Part(int period, boolean recovery) {}
+
+    /**
+     * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and each
+     * slot in which the harness was suspended. Failures count everywhere.
+     */
+    static Map<Part, SendTotals> byPart(HistoryIndex history) {
+        Map<Part, SendTotals> totals = new LinkedHashMap<>();
+        SendSlots sends = history.sendSlots();
+        FaultPeriods periods = history.faultPeriods();
+        List<HarnessPause> pauses = history.faults().notes().harnessPauses();
+        List<Slot> slots = sends.all();
+        for (int i = 0; i < slots.size(); i++) {
+            Slot slot = slots.get(i);
+            long fromNanos = slot.fromNanos();
+            long toNanos = Math.min(
+                    sends.endNanos(), i + 1 < slots.size() ? slots.get(i + 1).fromNanos() : Long.MAX_VALUE);
+            int period = periods.at(fromNanos);
+            boolean recovery = period != FaultPeriods.WITHOUT_FAULTS
+                    && fromNanos >= periods.all().get(period).activeUntilNanos();
+            SendTotals part = totals.computeIfAbsent(new Part(period, recovery), unused -> new SendTotals());
+            part.failed += slot.failed();
+            boolean starting = fromNanos < sends.startNanos() && period == FaultPeriods.WITHOUT_FAULTS;
+            if (starting || fromNanos >= toNanos) {
+                continue;
+            } else if (SendWindows.pausedNanos(fromNanos, toNanos, pauses) > 0) {
+                part.suspended = true;
+            } else {
+                part.slots++;
+                part.due += slot.due();
+                part.unacknowledged += slot.unacknowledged();
+                part.nanos += toNanos - fromNanos;
+                part.offered += slot.offered();
+                part.acknowledged += slot.acknowledged();
+                part.latencies.add(slot.latencies());
+            }
+        }
+        return totals;
+    }
+
+    long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    double offeredPerSecond() {
+        return nanos == 0 ? 0 : offered * 1e9 / nanos;
+    }
+
+    double acknowledgedPerSecond() {
+        return nanos == 0 ? 0 : acknowledged * 1e9 / nanos;
+    }
+
+    long failed() {
+        return failed;
+    }
+
+    /** Returns the number of sends that were due in the measured time, and failed or have an unknown outcome. */
+    long unacknowledged() {
+        return unacknowledged;
+    }
+
+    /** Returns the number of sends that a rate has made due, but that were never invoked. Each slot rounds by one. */
+    long neverInvoked(long rate) {
+        return Math.max(0, (long) (rate * (nanos / 1e9)) - due - slots);
+    }
+
+    /** Returns whether some of the time was not measured, because the harness was suspended. */
+    boolean wasSuspended() {
+        return suspended;
+    }
+
+    /** Returns the number of acknowledged sends with a latency. */
+    long timed() {
+        return latencies.getTotalCount();
+    }
+
+    /** Returns a percentile, from 0 to 100, of those latencies in milliseconds. */
+    double latencyMs(double percent) {
+        return latencies.lowestEquivalentValue(latencies.getValueAtPercentile(percent)) / 1e3;
+    }
+}
