@@ -4,7 +4,7 @@ about: >
   new replica because the old one exists, and then deletes the old one. It never joins the ISR. Fixed in 3.7.0.
 target: kafka:3.6.2
 topics: [{name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 1m
 after-last-heal: 2s
 recovery-limit: 45s

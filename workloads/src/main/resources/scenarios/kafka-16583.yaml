@@ -5,7 +5,7 @@ about: >
 target: kafka:3.7.0
 features: {metadata.version: 14}
 topics: [{name: orders, replication-factor: 2, replicas: [[1, 2]], config: {min.insync.replicas: 1}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 1m
 after-last-heal: 2s
 recovery-limit: 30s

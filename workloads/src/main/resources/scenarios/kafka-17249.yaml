@@ -9,7 +9,7 @@ topics:
   - name: orders
     replicas: [[1, 2, 3]]
     config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 3000, local.retention.ms: 300}
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 12s
 min-acknowledged: 20
 faults:

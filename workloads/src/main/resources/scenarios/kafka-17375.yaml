@@ -5,7 +5,7 @@ about: >
   up to 4.4.0. The internal setting of 4.1 and later saves batches of more than 1 MiB.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 30s
 after-last-heal: 500ms
 recovery-limit: 45s

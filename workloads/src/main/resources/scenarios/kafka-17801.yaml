@@ -10,7 +10,7 @@ topics:
     partitions: 1
     replication-factor: 3
     config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 1000, local.retention.ms: 300, index.interval.bytes: 400}
-workload: {name: txn, producers: 1, consumers: 1, rate: 30, sends: 1, abort-percent: 50, consumer: {max.partition.fetch.bytes: 400}}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, rate: 30, sends: 1, abort-percent: 50, consumer: {max.partition.fetch.bytes: 400}}
 time-limit: 5s
 min-acknowledged: 20
 seed: 1

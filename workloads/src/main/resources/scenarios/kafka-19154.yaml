@@ -4,7 +4,7 @@ about: >
   the topic is created again, members of the classic protocol receive the old offsets, and skip the first records.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: group, producers: 2, consumers: 2, stay: 0s, rate: 40}
+workload: {name: group, producers: 2, in-flight: 4, consumers: 2, stay: 0s, rate: 40}
 time-limit: 9s
 faults:
   - {id: coordinator-down, at: 3s, kill: coordinator(sunder), restart-after: 4s}

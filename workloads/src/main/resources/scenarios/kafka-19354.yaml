@@ -12,7 +12,7 @@ properties:
   controller.quorum.election.timeout.ms@101: 100
   controller.quorum.bootstrap.servers@2: 102
 topics: [{name: orders, partitions: 1, replication-factor: 1, replicas: [[1]]}]
-workload: {name: log, producers: 1, consumers: 1, rate: 10, metadata-rate: 2}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 10, metadata-rate: 2}
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 45s

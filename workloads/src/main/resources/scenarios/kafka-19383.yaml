@@ -5,7 +5,7 @@ about: >
 target: kafka:4.0.0
 features: {eligible.leader.replicas.version: 1}
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 40}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 40}
 time-limit: 5s
 recovery-limit: 45s
 faults:

@@ -9,7 +9,7 @@ topics:
   - {name: orders, partitions: 1, replication-factor: 1, replicas: [[1]], config: {min.insync.replicas: 1}}
   - {name: invoices, partitions: 2, replication-factor: 1, replicas: [[1], [2]], config: {min.insync.replicas: 1}}
 properties: {request.timeout.ms: 1000}
-workload: {name: txn, producers: 1, consumers: 1, end-offset-readers: 0, transactors: 4, sends: 4, abort-percent: 50, rate: 40}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, end-offset-readers: 0, transactors: 4, sends: 4, abort-percent: 50, rate: 40}
 time-limit: 20s
 faults:
   # Keeps the transactions open most of the time.

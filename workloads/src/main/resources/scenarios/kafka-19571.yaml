@@ -5,7 +5,7 @@ about: >
 target: kafka:3.9.1
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2, segment.ms: 200}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 40}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 40}
 time-limit: 4s
 faults:
   - {id: late-flushes, at: 1s, stall-threads: {nodes: 2, threads: 'kafka-scheduler-*'}, for: 2s}

@@ -7,7 +7,7 @@ target: kafka:4.4.0
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
   - {name: invoices, partitions: 1, replication-factor: 2, replicas: [[3, 2]], config: {min.insync.replicas: 1, unclean.leader.election.enable: true}}
-workload: {name: txn, producers: 1, consumers: 1, transactors: 1, processing-time: 2s, commits-per-id: 1, abort-percent: 0, rate: 20,
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, transactors: 1, processing-time: 2s, commits-per-id: 1, abort-percent: 0, rate: 20,
            producer: {delivery.timeout.ms: 5000}}
 time-limit: 13s
 recovery-limit: 15s

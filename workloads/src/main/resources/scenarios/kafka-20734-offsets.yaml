@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {offsets.topic.replication.factor: 1, transaction.abort.timed.out.transaction.cleanup.interval.ms: 500}
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: txn, producers: 1, consumers: 1, transactors: 1, processing-time: 2s, commits-per-id: 1, abort-percent: 0, rate: 20,
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, transactors: 1, processing-time: 2s, commits-per-id: 1, abort-percent: 0, rate: 20,
            producer: {delivery.timeout.ms: 5000, transaction.timeout.ms: 6000}}
 time-limit: 11s
 faults:

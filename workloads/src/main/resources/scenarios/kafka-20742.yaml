@@ -5,7 +5,7 @@ about: >
   Fixed in 4.4.0.
 target: kafka:4.3.1
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: share, producers: 1, consumers: 1, stay: 0s, rate: 40, producer: {metadata.max.age.ms: 300}}
+workload: {name: share, producers: 1, in-flight: 4, consumers: 1, stay: 0s, rate: 40, producer: {metadata.max.age.ms: 300}}
 time-limit: 12s
 faults: [{id: grown, when: {acked: 200}, add-partitions: {topic: orders, to: 4}, for: 1s}]
 seed: 1

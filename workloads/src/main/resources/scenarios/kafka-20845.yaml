@@ -9,6 +9,7 @@ properties: {message.max.bytes: 1200, offsets.topic.compression.codec: 1,
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2, max.message.bytes: 1000000}}]
 workload:
   name: group
+  in-flight: 4
   producers: 1
   consumers: 2
   stay: 1s

@@ -4,7 +4,7 @@ about: >
   during the fsync, after the brokers have applied them. The records are lost, and every broker exits.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 8s
 recovery-limit: 10s
 faults:

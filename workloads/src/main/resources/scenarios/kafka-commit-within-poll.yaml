@@ -6,7 +6,7 @@ target: kafka:4.4.0
 brokers: 1
 topics: [{name: orders, partitions: 2, replication-factor: 1, config: {min.insync.replicas: 1}}]
 properties: {group.consumer.min.heartbeat.interval.ms: 100, group.consumer.heartbeat.interval.ms: 100}
-workload: {name: group, producers: 1, consumers: 2, end-offset-readers: 0, rate: 40, stay: 0s, group-protocols: [consumer], poll-pause: 300ms,
+workload: {name: group, producers: 1, in-flight: 4, consumers: 2, end-offset-readers: 0, rate: 40, stay: 0s, group-protocols: [consumer], poll-pause: 300ms,
            consumer: {enable.auto.commit: true, auto.commit.interval.ms: 50, max.poll.records: 1}}
 time-limit: 8s
 seed: 1

@@ -11,7 +11,7 @@ topics:
     replicas: [[1, 2, 3]]
     config: {min.insync.replicas: 1, cleanup.policy: compact}
 # Without retries, only broker 1 ever has its last records.
-workload: {name: log, producers: 4, consumers: 1, rate: 40, record-keys: 20, producer: {enable.idempotence: false, retries: 0}}
+workload: {name: log, producers: 4, in-flight: 4, consumers: 1, rate: 40, record-keys: 20, producer: {enable.idempotence: false, retries: 0}}
 time-limit: 24s
 faults:
   - {id: unreplicated, when: {acked: 80}, cut: {from: [2, 3], to: 1}, for: 3s}

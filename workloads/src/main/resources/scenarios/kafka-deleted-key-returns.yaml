@@ -12,7 +12,7 @@ topics:
     replicas: [[1, 2]]
     config: {min.insync.replicas: 1, cleanup.policy: compact, delete.retention.ms: 200}
 properties: {log.cleaner.backoff.ms: 200}
-workload: {name: log, producers: 1, consumers: 1, rate: 20, record-keys: 150, tombstone-percent: 30}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20, record-keys: 150, tombstone-percent: 30}
 time-limit: 17s
 faults:
   - {id: cleaner, when: {acked: 100}, clean: {topic: orders, segment: 500ms}, for: 7s}

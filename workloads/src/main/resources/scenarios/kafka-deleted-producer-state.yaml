@@ -7,6 +7,7 @@ brokers: 1
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
 workload:
   name: log
+  in-flight: 4
   producers: 1
   consumers: 1
   rate: 20

@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 2, replication-factor: 3, replicas: [[1, 2, 3], [1, 2, 3]]}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 10s
 after-last-heal: 1s
 recovery-limit: 30s

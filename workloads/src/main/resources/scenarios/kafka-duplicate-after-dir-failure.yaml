@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b', replica.high.watermark.checkpoint.interval.ms: 200}
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 22s
 recovery-limit: 10s
 faults:

@@ -6,7 +6,7 @@ target: kafka:4.4.0
 brokers: 1
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
-workload: {name: log, producers: 1, consumers: 1, rate: 40}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 40}
 time-limit: 6s
 recovery-limit: 10s
 faults:

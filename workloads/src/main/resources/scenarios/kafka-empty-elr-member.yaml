@@ -4,7 +4,7 @@ about: >
   but is still an eligible leader replica, and is elected when the leader shuts down cleanly.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 2, replicas: [[1, 2]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 10}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 10}
 time-limit: 12s
 recovery-limit: 45s
 min-acknowledged: 5

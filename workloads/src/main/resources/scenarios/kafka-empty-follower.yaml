@@ -10,7 +10,7 @@ topics:
     replication-factor: 2
     replicas: [[1, 2]]
     config: {min.insync.replicas: 1, unclean.leader.election.enable: true}
-workload: {name: log, producers: 2, consumers: 1, rate: 20}
+workload: {name: log, producers: 2, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 34s
 faults:
   - {id: alone, when: {acked: 20}, cut: {from: 2, to: 1}, for: 12s}

@@ -7,6 +7,7 @@ target: kafka:4.4.0
 topics: [{name: orders, partitions: 6, replication-factor: 3, config: {min.insync.replicas: 2}}]
 workload:
   name: log
+  in-flight: 4
   producers: 2
   consumers: 1
   end-offset-readers: 3

@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b', log.initial.task.delay.ms: 200, log.segment.delete.delay.ms: 1000, background.threads: 10}
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2, segment.ms: 200}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 40}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 40}
 time-limit: 6s
 recovery-limit: 15s
 faults:

@@ -7,7 +7,7 @@ about: >
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 3, 2]], config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 3000, controller.socket.timeout.ms: 30000}
-workload: {name: log, producers: 2, consumers: 0, rate: 20}
+workload: {name: log, producers: 2, in-flight: 4, consumers: 0, rate: 20}
 time-limit: 50s
 after-last-heal: 1s
 min-acknowledged: 20

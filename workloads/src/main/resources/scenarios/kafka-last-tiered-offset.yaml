@@ -11,7 +11,7 @@ topics:
     partitions: 1
     replicas: [[1, 2, 3]]
     config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 1000, local.retention.ms: 500}
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 12s
 faults:
   # The first segments are now only in the remote tier.

@@ -13,7 +13,7 @@ topics:
     replicas: [[1, 2]]
     config: {min.insync.replicas: 1, cleanup.policy: compact, delete.retention.ms: 200}
 properties: {log.cleaner.backoff.ms: 200, transaction.state.log.min.isr: 1, min.insync.replicas: 1}
-workload: {name: txn, producers: 1, consumers: 1, end-offset-readers: 0, transactors: 6, abort-percent: 50, rate: 30, record-keys: 100000}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, end-offset-readers: 0, transactors: 6, abort-percent: 50, rate: 30, record-keys: 100000}
 time-limit: 22s
 faults:
   - {id: cleaner, when: {acked: 30}, clean: {topic: ledger, segment: 500ms}, for: 10s}

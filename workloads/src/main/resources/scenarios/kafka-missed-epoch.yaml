@@ -10,6 +10,7 @@ topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 
 properties: {replica.lag.time.max.ms: 60000}
 workload:
   name: log
+  in-flight: 4
   producers: 3
   consumers: 1
   rate: 20

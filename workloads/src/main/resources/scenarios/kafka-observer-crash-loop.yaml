@@ -4,7 +4,7 @@ about: >
   metadata log with the voter set. It then exits with an IllegalStateException at every start.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 8s
 recovery-limit: 10s
 faults:

@@ -6,7 +6,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b', replica.lag.time.max.ms: 60000}
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 2, consumers: 1, rate: 20}
+workload: {name: log, producers: 2, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 14s
 faults:
   # The log gets several segments, but its copy will have only one.

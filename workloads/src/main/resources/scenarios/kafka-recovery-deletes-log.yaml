@@ -4,7 +4,7 @@ about: >
   IOException as corruption, and deletes the intact segment. Every replica loses the acknowledged records.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 10s
 faults:
   - {id: crash, at: 2s, kill: [1, 2, 3], restart-after: 1s}

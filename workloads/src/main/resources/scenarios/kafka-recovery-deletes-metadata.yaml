@@ -6,7 +6,7 @@ target: kafka:4.4.0
 brokers: 1
 controllers: 3
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20, metadata-rate: 10}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20, metadata-rate: 10}
 time-limit: 8s
 recovery-limit: 10s
 faults:

@@ -6,7 +6,7 @@ target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 # Broker 1 has orders-0 and orders-2 in disk-a.
 topics: [{name: orders, partitions: 3, replication-factor: 3, replicas: [[1, 2, 3], [2, 1, 3], [2, 1, 3]]}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 10s

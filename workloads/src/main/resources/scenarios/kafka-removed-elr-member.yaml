@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {broker.heartbeat.interval.ms: 100, broker.session.timeout.ms: 900}
 topics: [{name: orders, partitions: 2, replication-factor: 2, replicas: [[1, 2], [3, 1]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 10}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 10}
 time-limit: 10s
 recovery-limit: 45s
 min-acknowledged: 5

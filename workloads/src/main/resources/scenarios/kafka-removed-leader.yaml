@@ -13,7 +13,7 @@ properties:
   controller.quorum.request.timeout.ms: 1000
   controller.quorum.fetch.timeout.ms: 2000
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
-workload: {name: log, producers: 1, consumers: 1, rate: 10, metadata-rate: 5}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 10, metadata-rate: 5}
 time-limit: 30s
 after-last-heal: 1s
 recovery-limit: 10s

@@ -14,7 +14,7 @@ properties:
   controller.quorum.fetch.timeout.ms: 2000
   controller.quorum.request.timeout.ms: 2000
 topics: [{name: orders, partitions: 1, replication-factor: 1}]
-workload: {name: log, producers: 1, consumers: 1, rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 30s
 after-last-heal: 1s
 min-acknowledged: 10

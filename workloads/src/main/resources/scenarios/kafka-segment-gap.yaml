@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.roll.ms: 300}
 topics: [{name: orders, partitions: 4, replication-factor: 3, replicas: [[1, 2, 3], [1, 2, 3], [1, 2, 3], [1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 40}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 40}
 time-limit: 9s
 faults:
   - {id: slow-fsync, at: 1s, slow-disk: {nodes: 3, write: 0ms, fsync: 300ms}, for: 2s}

@@ -10,7 +10,7 @@ topics:
   - {name: orders, partitions: 6, replication-factor: 1, config: {min.insync.replicas: 1}}
   - {name: invoices, partitions: 1, replication-factor: 1, config: {min.insync.replicas: 1}}
 properties: {group.consumer.min.heartbeat.interval.ms: 100, group.consumer.heartbeat.interval.ms: 100, group.consumer.assignment.interval.ms: 100}
-workload: {name: txn, producers: 1, consumers: 0, end-offset-readers: 0, rate: 40, transactors: 4, sends: 1, abort-percent: 0, commits-per-id: 10,
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 0, end-offset-readers: 0, rate: 40, transactors: 4, sends: 1, abort-percent: 0, commits-per-id: 10,
            group-protocols: [consumer], consumer: {group.remote.assignor: uniform}, producer: {request.timeout.ms: 10000, delivery.timeout.ms: 20000}}
 time-limit: 20s
 faults:

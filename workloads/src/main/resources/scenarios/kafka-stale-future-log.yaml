@@ -6,7 +6,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
-workload: {name: log, producers: 1, consumers: 1, rate: 2}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 2}
 time-limit: 30s
 min-acknowledged: 5
 faults:

@@ -15,7 +15,7 @@ properties:
   controller.quorum.fetch.timeout.ms@103: 3200
 topics:
   - {name: orders, partitions: 1, replication-factor: 2}
-workload: {name: log, rate: 20, producers: 1, consumers: 1, metadata-rate: 50}
+workload: {name: log, rate: 20, producers: 1, in-flight: 4, consumers: 1, metadata-rate: 50}
 time-limit: 1m
 after-last-heal: 1s
 min-acknowledged: 20

@@ -14,6 +14,7 @@ topics:
     config: {min.insync.replicas: 2, remote.storage.enable: true, segment.ms: 5000, local.retention.ms: 1000}
 workload:
   name: txn
+  in-flight: 4
   producers: 1
   consumers: 1
   rate: 20

@@ -7,6 +7,7 @@ brokers: 1
 topics: [{name: orders, partitions: 4, replication-factor: 1}]
 workload:
   name: group
+  in-flight: 4
   producers: 1
   consumers: 2
   stay: 1s

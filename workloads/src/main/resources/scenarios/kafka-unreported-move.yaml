@@ -5,7 +5,7 @@ about: >
 target: kafka:4.4.0
 properties: {log.dirs: 'disk-a,disk-b'}
 topics: [{name: orders, partitions: 6, replication-factor: 3}]
-workload: {name: log, producers: 1, consumers: 1, rate: 60}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 60}
 time-limit: 9s
 after-last-heal: 3s
 recovery-limit: 60s

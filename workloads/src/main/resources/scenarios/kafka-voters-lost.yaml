@@ -18,7 +18,7 @@ properties:
   initial.broker.registration.timeout.ms: 600000
 topics:
   - {name: orders, replication-factor: 2}
-workload: {name: log, rate: 100}
+workload: {name: log, in-flight: 4, rate: 100}
 time-limit: 5s
 min-acknowledged: 20
 faults:

@@ -4,7 +4,7 @@ about: >
 topics:
   - {name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
 properties: {broker.session.timeout.ms: 900, broker.heartbeat.interval.ms: 100}
-workload: {name: log, producers: 2, consumers: 0, rate: 50}
+workload: {name: log, producers: 2, in-flight: 4, consumers: 0, rate: 50}
 time-limit: 9s
 min-acknowledged: 20
 seed: 1

@@ -7,7 +7,7 @@ topics:
   - {name: invoices, replication-factor: 2, replicas: [[3, 2]], config: {min.insync.replicas: 1}}
 properties: {broker.session.timeout.ms: 900, broker.heartbeat.interval.ms: 100,
              replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
-workload: {name: txn, producers: 1, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
 time-limit: 9s
 recovery-limit: 15s
 min-acknowledged: 20

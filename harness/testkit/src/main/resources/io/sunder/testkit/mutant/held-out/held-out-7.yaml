@@ -4,7 +4,7 @@ about: >
 topics:
   - {name: orders, partitions: 2, replicas: [[1, 2, 3], [1, 2, 3]], config: {min.insync.replicas: 2}}
   - {name: invoices, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
-workload: {name: txn, producers: 1, consumers: 1, rate: 30, transactors: 2, abort-percent: 0,
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, rate: 30, transactors: 2, abort-percent: 0,
            producer: {request.timeout.ms: 10000, delivery.timeout.ms: 20000, transaction.timeout.ms: 20000},
            consumer: {max.poll.interval.ms: 1000, heartbeat.interval.ms: 100}}
 time-limit: 8s

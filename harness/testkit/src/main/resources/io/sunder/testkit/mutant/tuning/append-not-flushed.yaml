@@ -5,7 +5,7 @@ about: >
 topics:
   - {name: orders, replication-factor: 1, replicas: [[1]], config: {flush.messages: 1}}
 properties: {metadata.log.max.snapshot.interval.ms: 1000}
-workload: {name: log, producers: 2, consumers: 1, rate: 50}
+workload: {name: log, producers: 2, in-flight: 4, consumers: 1, rate: 50}
 time-limit: 7s
 min-acknowledged: 20
 seed: 1

@@ -5,7 +5,7 @@ about: >
 topics:
   - {name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
 properties: {broker.session.timeout.ms: 900, broker.heartbeat.interval.ms: 100}
-workload: {name: log, producers: 4, consumers: 1, rate: 50}
+workload: {name: log, producers: 4, in-flight: 4, consumers: 1, rate: 50}
 time-limit: 7s
 min-acknowledged: 20
 seed: 1

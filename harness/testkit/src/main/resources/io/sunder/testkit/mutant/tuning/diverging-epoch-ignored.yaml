@@ -5,7 +5,7 @@ controllers: 3
 topics:
   - {name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
 properties: {controller.quorum.election.timeout.ms: 200, controller.quorum.fetch.timeout.ms: 700}
-workload: {name: log, producers: 1, consumers: 1, rate: 20, metadata-rate: 20}
+workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20, metadata-rate: 20}
 time-limit: 5s
 recovery-limit: 45s
 min-acknowledged: 20

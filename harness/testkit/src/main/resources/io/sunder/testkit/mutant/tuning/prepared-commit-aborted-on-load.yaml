@@ -4,7 +4,7 @@ about: >
 topics:
   - {name: orders, replicas: [[3, 2, 1]], config: {min.insync.replicas: 2}}
   - {name: invoices, replicas: [[3, 2, 1]], config: {min.insync.replicas: 2}}
-workload: {name: txn, producers: 1, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
 time-limit: 6s
 min-acknowledged: 20
 seed: 1

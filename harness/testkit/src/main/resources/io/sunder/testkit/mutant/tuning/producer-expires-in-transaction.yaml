@@ -5,7 +5,7 @@ topics:
   - {name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
   - {name: invoices, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}
 properties: {producer.id.expiration.ms: 1000, producer.id.expiration.check.interval.ms: 200}
-workload: {name: txn, producers: 1, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
+workload: {name: txn, producers: 1, in-flight: 4, consumers: 1, rate: 30, transactors: 1, abort-percent: 0}
 time-limit: 6s
 recovery-limit: 15s
 min-acknowledged: 20
