@@ -68,6 +68,15 @@ public final class Main implements Runnable {
             Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,
                         254 invalid arguments or input, 255 harness error.""";
 
+    private static final CommandGroup ANALYSE = new CommandGroup(
+            "Analyse",
+            List.of(
+                    CheckCommand.class,
+                    ExplainCommand.class,
+                    ReportCommand.class,
+                    ImportCommand.class,
+                    ExportCommand.class));
+
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
                     "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
@@ -80,14 +89,7 @@ public final class Main implements Runnable {
                             ShrinkCommand.class,
                             MergeCommand.class,
                             BaselineCommand.class)),
-            new CommandGroup(
-                    "Analyse",
-                    List.of(
-                            CheckCommand.class,
-                            ExplainCommand.class,
-                            ReportCommand.class,
-                            ImportCommand.class,
-                            ExportCommand.class)),
+            ANALYSE,
             new CommandGroup(
                     "Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
 
@@ -168,7 +170,11 @@ public final class Main implements Runnable {
     }
 
     static int execute(String... arguments) {
-        return commandLine().execute(withHelpOption(arguments));
+        // Building all commands would take a large part of the time of a short analysis.
+        List<Class<?>> analysis = ANALYSE.commands().stream()
+                .filter(type -> arguments.length > 0 && name(type).equals(arguments[0]))
+                .toList();
+        return (analysis.isEmpty() ? commandLine() : commandLine(analysis)).execute(withHelpOption(arguments));
     }
 
     /** Turns {@code help COMMAND...} into {@code COMMAND... --help}. Picocli's help knows no nested commands. */
@@ -183,10 +189,16 @@ public final class Main implements Runnable {
 
     /** Returns the root command with all its subcommands. */
     public static CommandLine commandLine() {
+        List<Object> commands = new ArrayList<>();
+        GROUPS.forEach(group -> commands.addAll(group.commands()));
+        ServiceLoader.load(Subcommand.class).forEach(commands::add);
+        return commandLine(commands);
+    }
+
+    private static CommandLine commandLine(List<?> subcommands) {
         Main main = new Main();
         CommandLine command = new CommandLine(main);
-        GROUPS.forEach(group -> group.commands().forEach(command::addSubcommand));
-        ServiceLoader.load(Subcommand.class).forEach(command::addSubcommand);
+        subcommands.forEach(command::addSubcommand);
         command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
         command.setParameterExceptionHandler((error, arguments) -> usage(error));
         command.setExecutionStrategy(parsed -> {
@@ -220,12 +232,16 @@ public final class Main implements Runnable {
         }
     }
 
+    private static String name(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
+    }
+
     private static String groupedCommands(Help help) {
         StringBuilder text = new StringBuilder();
         for (CommandGroup group : GROUPS) {
             text.append(help.createHeading("%n%s:%n", group.title()));
             for (Class<?> type : group.commands()) {
-                String name = type.getAnnotation(Command.class).name();
+                String name = name(type);
                 CommandSpec subcommand =
                         Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
                 text.append(String.format(
