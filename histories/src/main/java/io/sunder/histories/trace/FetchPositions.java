@@ -108,9 +108,7 @@ public final class FetchPositions extends AbstractList<Position> implements Rand
         List<String> forgotten = new ArrayList<>();
         int next = 0;
         for (Position before : earlier.positions) {
-            if (next < positions.length && positions[next] == before) {
-                next++;
-            } else if (next == positions.length || !positions[next].partition().equals(before.partition())) {
+            if (next == positions.length || !positions[next].partition().equals(before.partition())) {
                 forgotten.add(before.partition());
             } else if (!positions[next++].equals(before)) {
                 changed.add(positions[next - 1]);

@@ -66,7 +66,7 @@ public record FaultImpact(
     /** Returns the longest time in milliseconds for which clients were kept waiting, by which faults are ranked. */
     public double costMs() {
         return Math.max(
-                longestOutage().map(Downtime::ms).orElse(0L),
+                longestOutage().map(outage -> (double) outage.ms()).orElse(0.0),
                 latency.map(Latency::p99Ms).orElse(0.0));
     }
 
@@ -77,16 +77,16 @@ public record FaultImpact(
 
     /** Returns whether clearly fewer sends were offered than a rate, in at least a second. */
     public boolean fallsShortOf(long rate) {
-        return measuredMs >= 1000
-                && (offeredPerSecond * measuredMs / 1000 + 1) < MIN_OFFERED_SHARE * rate * measuredMs / 1000;
+        double seconds = measuredMs / 1e3;
+        return seconds >= 1 && offeredPerSecond * seconds + 1 < MIN_OFFERED_SHARE * (double) rate * seconds;
     }
 
     /** Returns the figures that matter, as in {@code sends p50 13 ms, p99 30 ms; no writes for 2.3 s; 12 failed}. */
     public String describe() {
         List<String> parts = new ArrayList<>();
         latency.ifPresent(sends -> parts.add("sends p50 " + time(sends.p50Ms) + ", p99 " + time(sends.p99Ms)));
-        writeOutage.ifPresent(outage -> parts.add("no writes " + time(outage.ms)));
-        readOutage.ifPresent(outage -> parts.add("no reads " + time(outage.ms)));
+        writeOutage.ifPresent(outage -> parts.add("no writes " + time((double) outage.ms)));
+        readOutage.ifPresent(outage -> parts.add("no reads " + time((double) outage.ms)));
         if (failedSends > 0) {
             parts.add(String.format(Locale.ROOT, "%,d failed (%,d written)", failedSends, writtenAnyway));
         }

@@ -33,16 +33,17 @@ public final class ImpactText {
     public static List<String> cells(FaultImpact row) {
         return List.of(
                 row.label(),
-                row.writeOutage().map(outage -> time(outage.ms())).orElse(NONE),
-                row.readOutage().map(outage -> time(outage.ms())).orElse(NONE),
+                row.writeOutage().map(outage -> time((double) outage.ms())).orElse(NONE),
+                row.readOutage().map(outage -> time((double) outage.ms())).orElse(NONE),
                 row.latency().map(sends -> time(sends.p50Ms())).orElse(NONE),
                 row.latency().map(sends -> time(sends.p99Ms())).orElse(NONE),
                 number(row.offeredPerSecond()),
                 number(row.acknowledgedPerSecond()),
-                number(row.failedSends()),
-                number(row.writtenAnyway()),
+                number((double) row.failedSends()),
+                number((double) row.writtenAnyway()),
                 row.isr()
-                        .map(isr -> isr.ms().isPresent() ? time(isr.ms().getAsLong()) : "never")
+                        .map(isr ->
+                                isr.ms().isPresent() ? time((double) isr.ms().getAsLong()) : "never")
                         .orElse(NONE),
                 row.longestOutage().flatMap(Downtime::reason).orElse(""));
     }

@@ -74,7 +74,7 @@ public final class LatencyLimits {
     private static Optional<String> excess(SendTotals sends, long missing, Percentile percentile, long limitMs) {
         long all = sends.timed() + sends.unacknowledged() + missing;
         long rank = (long) Math.ceil(all * percentile.percent() / 100);
-        String limit = ", although the limit for " + percentile.json() + " is " + FaultImpact.time(limitMs);
+        String limit = ", although the limit for " + percentile.json() + " is " + FaultImpact.time((double) limitMs);
         if (rank > sends.timed()) {
             return Optional.of(
                     String.format(Locale.ROOT, "%,d of %,d sends were not acknowledged", all - sends.timed(), all)

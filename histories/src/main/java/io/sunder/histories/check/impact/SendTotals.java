@@ -48,11 +48,10 @@ final class SendTotals {
             SendTotals part = totals.computeIfAbsent(new Part(period, recovery), unused -> new SendTotals());
             part.failed += slot.failed();
             boolean starting = fromNanos < sends.startNanos() && period == FaultPeriods.WITHOUT_FAULTS;
-            if (starting || fromNanos >= toNanos) {
-                continue;
-            } else if (SendWindows.pausedNanos(fromNanos, toNanos, pauses) > 0) {
+            boolean measured = !starting && fromNanos < toNanos;
+            if (measured && SendWindows.pausedNanos(fromNanos, toNanos, pauses) > 0) {
                 part.suspended = true;
-            } else {
+            } else if (measured) {
                 part.slots++;
                 part.due += slot.due();
                 part.unacknowledged += slot.unacknowledged();

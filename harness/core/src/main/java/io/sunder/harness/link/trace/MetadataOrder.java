@@ -97,11 +97,12 @@ final class MetadataOrder {
     private long cause(MetadataChange.State state) {
         if (state instanceof MetadataChange.Partition partition) {
             Proposal last = proposals.get(partition.partition());
-            boolean accepted = last != null
+            if (last != null
                     && last.partitionEpoch + 1 == partition.partitionEpoch()
                     && last.isr.size() == partition.isr().size()
-                    && last.isr.containsAll(partition.isr());
-            return accepted ? last.sequence : -1;
+                    && last.isr.containsAll(partition.isr())) {
+                return last.sequence;
+            }
         } else if (state instanceof MetadataChange.Broker broker) {
             Long before = brokerEpochs.put(broker.broker(), broker.brokerEpoch());
             return before != null && before == broker.brokerEpoch()

@@ -44,7 +44,6 @@ final class TrafficDecoder {
             ApiKeys.HEARTBEAT,
             ApiKeys.CONSUMER_GROUP_HEARTBEAT);
 
-    private final TopicNames names;
     private final MessageDecoder messages;
     private final EventFeed feed;
     private final InstanceActivity activity = new InstanceActivity();
@@ -100,7 +99,7 @@ final class TrafficDecoder {
     }
 
     TrafficDecoder(TopicNames names, Optional<TraceRecorder.MetadataLog> metadataLog, EventFeed feed) {
-        this.names = names;
+
         this.feed = feed;
         this.sessions = new FetchSessions(names);
         this.messages = new MessageDecoder(names);

@@ -54,7 +54,7 @@ final class ChangedReports {
                 Key key = new Key(source, partition, report instanceof Polled polled ? polled.broker() : -1);
                 Series before = series.get(key);
                 boolean repeated = before != null && repeats(report, before.recorded);
-                if (repeated && !needsConfirmation(partition, before.recorded)) {
+                if (before != null && repeated && !needsConfirmation(partition, before.recorded)) {
                     series.put(key, new Series(before.recorded, Optional.of(report)));
                     return;
                 } else if (before != null && !repeated && !hasOnlyGrown(before.recorded, report)) {

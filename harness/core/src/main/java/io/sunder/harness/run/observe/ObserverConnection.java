@@ -68,7 +68,7 @@ public final class ObserverConnection implements Closeable {
     private final Brokers brokers;
     private final int broker;
     private final BrokerConnection connection;
-    private Collection<MetadataResponseTopic> lastTopics = List.of();
+    private List<MetadataResponseTopic> lastTopics = List.of();
     private Map<String, PartitionView> lastViews = Map.of();
 
     public ObserverConnection(Brokers brokers, int broker, Duration timeout) {
@@ -81,8 +81,10 @@ public final class ObserverConnection implements Closeable {
     Optional<Map<String, PartitionView>> describe(List<String> topics) {
         return send(new MetadataRequest.Builder(topics, false), MetadataResponse.class)
                 .map(response -> {
-                    if (!response.data().topics().equals(lastTopics)) {
-                        lastTopics = response.data().topics();
+                    List<MetadataResponseTopic> described =
+                            List.copyOf(response.data().topics());
+                    if (!described.equals(lastTopics)) {
+                        lastTopics = described;
                         lastViews = Collections.unmodifiableMap(views(response));
                     }
                     return lastViews;

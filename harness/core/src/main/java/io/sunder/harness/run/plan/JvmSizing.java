@@ -55,7 +55,7 @@ public record JvmSizing(Scenario scenario) {
 
     /** Returns whether one simulation repays the optimizing compiler. */
     public boolean isLargeSimulation() {
-        long work = 1 + scenario.plannedPartitions().size() / PARTITIONS_PER_UNIT_OF_WORK;
+        long work = 1L + scenario.plannedPartitions().size() / PARTITIONS_PER_UNIT_OF_WORK;
         return scenario.limits().time().multipliedBy(work).compareTo(LONG_RUN) >= 0;
     }
 
@@ -72,7 +72,7 @@ public record JvmSizing(Scenario scenario) {
                 .mapToLong(topic -> (long) topic.partitions() * topic.replicationFactor())
                 .sum();
         long extraMb = replicas / scenario.cluster().brokers() / REPLICAS_PER_MB
-                + ((long) BUFFERED_RECORDS * scenario.workload().payloads().maxBytes() >> 20)
+                + (((long) BUFFERED_RECORDS * scenario.workload().payloads().maxBytes()) >> 20)
                 + (isLong() ? SMALL_HEAP_MB : 0);
         int steps = (int) Math.round((double) extraMb / HEAP_STEP_MB);
         return scenario.cluster().jvm().heapMb().orElse(SMALL_HEAP_MB + steps * HEAP_STEP_MB);

@@ -227,7 +227,7 @@ public final class FrameCopy {
             return;
         }
         for (int i = 0; i < VARINT_BYTES; i++) {
-            copy.put(lengthAt + i, (byte) (((size + 1) >>> 7 * i & 0x7f) | (i + 1 < VARINT_BYTES ? 0x80 : 0)));
+            copy.put(lengthAt + i, (byte) ((((size + 1) >>> (7 * i)) & 0x7f) | (i + 1 < VARINT_BYTES ? 0x80 : 0)));
         }
     }
 
