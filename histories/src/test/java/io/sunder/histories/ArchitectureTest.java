@@ -125,6 +125,7 @@ class ArchitectureTest {
                         "it.unimi.dsi.fastutil..",
                         "com.github.luben.zstd..",
                         "us.bpsm.edn..",
+                        "org.HdrHistogram..",
                         "org.jspecify..")
                 .check(CLASSES);
     }

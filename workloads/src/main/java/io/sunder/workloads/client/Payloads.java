@@ -2,7 +2,6 @@ package io.sunder.workloads.client;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.SplittableRandom;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +30,11 @@ public record Payloads(int minBytes, int maxBytes, int randomPercent) {
 
     /** Returns the payload of a value. */
     public byte[] encode(long value) {
-        SplittableRandom random = new SplittableRandom(~value);
-        ByteBuffer payload = ByteBuffer.allocate(size(random));
+        long seed = hash(~value);
+        ByteBuffer payload = ByteBuffer.allocate(minBytes + Math.floorMod(seed, maxBytes - minBytes + 1));
         int randomEnd = randomEnd(payload.capacity());
         for (int at = 0; at < payload.capacity(); at += Long.BYTES) {
-            long word = at > 0 && at < randomEnd ? random.nextLong() : value;
+            long word = at > 0 && at < randomEnd ? hash(seed + at) : value;
             if (payload.remaining() >= Long.BYTES) {
                 payload.putLong(word);
             } else {
@@ -61,8 +60,11 @@ public record Payloads(int minBytes, int maxBytes, int randomPercent) {
         return -1 - crc.getValue();
     }
 
-    private int size(SplittableRandom random) {
-        return random.nextInt(minBytes, maxBytes + 1);
+    /** The finalizer of SplitMix64 (Steele, Lea and Flood, 2014). */
+    private static long hash(long number) {
+        long mixed = (number ^ (number >>> 30)) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+        return mixed ^ (mixed >>> 31);
     }
 
     private int randomEnd(int size) {

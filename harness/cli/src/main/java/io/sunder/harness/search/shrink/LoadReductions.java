@@ -28,6 +28,9 @@ final class LoadReductions {
     }
 
     private static List<Scenario> inFlight(Scenario scenario) {
+        if (!scenario.workload().has(Workload.IN_FLIGHT)) {
+            return List.of();
+        }
         int current = scenario.workload().get(Workload.IN_FLIGHT);
         return with(Workload.IN_FLIGHT, scenario, current == 0 ? List.of(1, LIMITED_IN_FLIGHT) : between(1, current));
     }

@@ -64,6 +64,7 @@ import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.FrameEffect.FrameFilter;
 import io.sunder.harness.link.Limit;
 import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.link.PacketLoss;
 import io.sunder.harness.link.Reset;
 import io.sunder.harness.link.SlowClose;
 import io.sunder.harness.link.SmallSegments;
@@ -227,6 +228,7 @@ public final class FaultTemplates {
                 new Throttle(2),
                 new SmallSegments(32, 8, Duration.ofMillis(5)),
                 new Limit(2_000),
+                new PacketLoss(20),
                 new Reset(Duration.ofMillis(100)),
                 new SlowClose(Duration.ofSeconds(1)));
         return link(effect, d.oneOf(between(d.follower, d.leader), clients(d.leader)));
