@@ -44,6 +44,23 @@ public final class FetchApi {
         }
     }
 
+    /** A {@link Request} with a {@link FetchPositions.Increment} in place of its positions. Only the file has it. */
+    record IncrementalRequest(
+            int replicaId,
+            long brokerEpoch,
+            boolean readCommitted,
+            int maxWaitMs,
+            int minBytes,
+            int maxBytes,
+            List<Position> changed,
+            List<String> forgotten)
+            implements MessageBody.RequestBody {
+        @Override
+        public String api() {
+            return "Fetch";
+        }
+    }
+
     /**
      * The position of the fetcher in one partition.
      *

@@ -2,7 +2,6 @@ package io.sunder.histories.trace;
 
 import io.sunder.histories.history.MalformedEventException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,23 +13,6 @@ final class FetchIncrements {
     private static final int MIN_POSITIONS = 4;
 
     private final Map<Long, FetchPositions> previous = new HashMap<>();
-
-    /** A {@link FetchApi.Request} with a {@link FetchPositions.Increment} in place of its positions. */
-    record Request(
-            int replicaId,
-            long brokerEpoch,
-            boolean readCommitted,
-            int maxWaitMs,
-            int minBytes,
-            int maxBytes,
-            List<FetchApi.Position> changed,
-            List<String> forgotten)
-            implements MessageBody.RequestBody {
-        @Override
-        public String api() {
-            return "Fetch";
-        }
-    }
 
     /** Returns the entry to write. */
     TraceEntry encode(TraceEntry entry) {
@@ -47,7 +29,7 @@ final class FetchIncrements {
             return entry;
         }
         return message.with(
-                new Request(
+                new FetchApi.IncrementalRequest(
                         fetch.replicaId(),
                         fetch.brokerEpoch(),
                         fetch.readCommitted(),
@@ -63,21 +45,22 @@ final class FetchIncrements {
     TraceEntry decode(TraceEntry entry) {
         if (entry instanceof TraceMessage message && message.body() instanceof FetchApi.Request fetch) {
             previous.put(message.connection(), fetch.positions());
-        } else if (entry instanceof TraceMessage message && message.body() instanceof Request increment) {
+        } else if (entry instanceof TraceMessage message
+                && message.body() instanceof FetchApi.IncrementalRequest increment) {
             FetchPositions before = previous.get(message.connection());
             if (before == null) {
                 throw new MalformedEventException("an increment must follow a Fetch request on its connection");
             }
-            FetchPositions now = before.after(increment.changed, increment.forgotten);
+            FetchPositions now = before.after(increment.changed(), increment.forgotten());
             previous.put(message.connection(), now);
             return message.with(
                     new FetchApi.Request(
-                            increment.replicaId,
-                            increment.brokerEpoch,
-                            increment.readCommitted,
-                            increment.maxWaitMs,
-                            increment.minBytes,
-                            increment.maxBytes,
+                            increment.replicaId(),
+                            increment.brokerEpoch(),
+                            increment.readCommitted(),
+                            increment.maxWaitMs(),
+                            increment.minBytes(),
+                            increment.maxBytes(),
                             now),
                     message.folded());
         }

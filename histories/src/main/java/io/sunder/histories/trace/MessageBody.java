@@ -10,7 +10,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = ProduceApi.Request.class, name = "produce-request"),
     @JsonSubTypes.Type(value = ProduceApi.Response.class, name = "produce-response"),
     @JsonSubTypes.Type(value = FetchApi.Request.class, name = "fetch-request"),
-    @JsonSubTypes.Type(value = FetchIncrements.Request.class, name = "fetch-increment"),
+    @JsonSubTypes.Type(value = FetchApi.IncrementalRequest.class, name = "fetch-increment"),
     @JsonSubTypes.Type(value = FetchApi.Response.class, name = "fetch-response"),
     @JsonSubTypes.Type(value = ListOffsetsApi.Request.class, name = "list-offsets-request"),
     @JsonSubTypes.Type(value = ListOffsetsApi.Response.class, name = "list-offsets-response"),
