@@ -18,7 +18,7 @@ faults:
   - {id: late-3, at: 12s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
   - {id: late-4, at: 15s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
   - {id: late-5, at: 18s, hold: {links: client, api: EndTxn, message: request, count: 5}, for: 2500ms, optional: true}
-seed: 1
+seed: 2
 reproduces:
   ticket: KAFKA-17754
   releases: [3.9.1]

@@ -34,7 +34,7 @@ faults:
     when: {event: {is: election, partition: __consumer_offsets-0}}
     preempt: {nodes: event(broker), threads: '*metadata-loader*', classes: '*.coordinator.*', percent: 100, max-hold: 300ms}
     for: 1500ms
-seed: 3
+seed: 2
 reproduces:
   ticket: KAFKA-20634
   releases: [4.3.0]

@@ -17,7 +17,7 @@ faults:
   # Makes all open transactions end while the partition has no leader.
   - {id: ends-held, when: {acked: 200}, not-before: 6s, hold: {links: client, api: EndTxn, message: request, count: all}, for: 3500ms}
   - {id: no-leader, when: {acked: 200, delay: 1500ms}, not-before: 6s, stop: not(leader(__transaction_state-0)), restart-after: 1s}
-seed: 1
+seed: 2
 reproduces:
   ticket: KAFKA-20734
   releases: [4.4.0]

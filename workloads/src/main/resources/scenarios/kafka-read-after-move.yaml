@@ -15,7 +15,7 @@ faults:
   - {id: third-lags, at: 5s, cut: {from: 3, to: 1}, for: 7s}
   - {id: move, at: 6s, move-replicas: {nodes: 1, partition: orders-0, every: 1m}, for: 1s}
   - {id: third-leads, at: 10s, elect: {partition: orders-0, leader: 3}}
-seed: 2
+seed: 1
 reproduces:
   ticket: kafka-read-after-move
   releases: [3.9.1, 4.4.0]

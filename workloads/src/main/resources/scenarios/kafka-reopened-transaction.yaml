@@ -36,7 +36,7 @@ faults:
   - {id: late, when: {injected: tail}, hold: {link: 1-to-2, api: Fetch, message: request, count: all}, for: 2s}
   - {id: away, when: {injected: tail, delay: 400ms}, elect: {partition: orders-0, leader: 2}, for: 2s}
   - {id: back, after: {fault: away, delay: 1s}, elect: {partition: orders-0, leader: 1}}
-seed: 2
+seed: 4
 reproduces:
   ticket: kafka-reopened-transaction
   releases: [4.1.1, 4.4.0]
