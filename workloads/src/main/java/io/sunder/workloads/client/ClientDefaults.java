@@ -1,6 +1,7 @@
 package io.sunder.workloads.client;
 
 import io.sunder.histories.history.Contract.Acks;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +42,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * <p>Consumers: {@code isolation.level=read_committed}, and no group or auto-commit, since they assign their
  * partitions. With {@code auto.offset.reset=none}, an out-of-range offset or a detected truncation fails the poll, and
  * the consumer restarts from the beginning as a new process. A silent reset would look like offsets that go backwards
- * ({@code earliest}) or skip ({@code latest}). {@code default.api.timeout.ms=4000} bounds end-offset requests, and
+ * ({@code earliest}) or skip ({@code latest}). {@code default.api.timeout.ms=4000} bounds commits and end-offset requests, and
  * {@code fetch.max.wait.ms=250} is below the request timeout.
  *
  * <p>Group members: {@code auto.offset.reset=earliest}, since a new group has no position and a member may legally lose
@@ -156,6 +157,13 @@ public final class ClientDefaults {
         }
         properties.putAll(overrides);
         return Collections.unmodifiableMap(merged(bootstrapServers, clientId, CONSUMER, properties));
+    }
+
+    /** Returns the {@code default.api.timeout.ms} of a consumer with these overrides. */
+    static Duration apiTimeout(Map<String, String> overrides) {
+        String key = ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG;
+        return Duration.ofMillis(Long.parseLong(
+                overrides.getOrDefault(key, String.valueOf(CONSUMER.get(key))).strip()));
     }
 
     /** Returns whether members with these overrides start at the log start offset if their group has no offset. */

@@ -209,7 +209,8 @@ public final class RecordedClients {
     }
 
     private RecordedConsumer recorded(Map<String, Object> properties, WorkloadRecords read) {
-        return new RecordedConsumer(kafka.consumer(properties), recording, read);
+        return new RecordedConsumer(
+                kafka.consumer(properties), recording, read, ClientDefaults.apiTimeout(consumerProperties));
     }
 
     private String id(String role) {

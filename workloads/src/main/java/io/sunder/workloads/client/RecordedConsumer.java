@@ -25,10 +25,9 @@ import org.apache.kafka.common.errors.WakeupException;
 /** A consumer whose operations are recorded. It assigns all partitions, requests end offsets, or joins a group. */
 public final class RecordedConsumer extends RecordedReader {
 
-    private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(4);
-
     private final ConsumerClient consumer;
     private final GroupMembership membership;
+    private final Duration commitTimeout;
 
     /**
      * A deliberate client mistake, which demonstrates the checkers on a healthy cluster. The first two apply to group
@@ -58,7 +57,13 @@ public final class RecordedConsumer extends RecordedReader {
 
     /** Takes ownership of a new consumer, which has no assignment yet and reads the partitions of {@code records}. */
     public RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records) {
+        this(consumer, recording, records, ClientDefaults.apiTimeout(Map.of()));
+    }
+
+    /** {@code commitTimeout} limits each request that commits offsets or fetches them. */
+    RecordedConsumer(ConsumerClient consumer, Recording recording, WorkloadRecords records, Duration commitTimeout) {
         super(recording, records);
+        this.commitTimeout = commitTimeout;
         this.consumer = consumer;
         this.membership = new GroupMembership(consumer, process, history, records, this::resetLeaderEpochs);
     }
@@ -103,7 +108,7 @@ public final class RecordedConsumer extends RecordedReader {
         partitions.forEach(partition -> offsets.put(records.name(partition), HistoryRecorder.UNKNOWN_OFFSET));
         history.committedOffsets(EventType.INVOKE, process, membership.group(), offsets, null);
         try {
-            consumer.committed(new LinkedHashSet<>(partitions), COMMIT_TIMEOUT)
+            consumer.committed(new LinkedHashSet<>(partitions), commitTimeout)
                     .forEach((partition, committed) -> offsets.put(
                             records.name(partition),
                             committed == null ? HistoryRecorder.UNKNOWN_OFFSET : committed.offset()));
@@ -137,7 +142,7 @@ public final class RecordedConsumer extends RecordedReader {
                 (partition, plain) ->
                         new OffsetAndMetadata(plain.offset(), plain.leaderEpoch(), "m".repeat(metadataBytes)));
         try {
-            consumer.commitSync(request, COMMIT_TIMEOUT);
+            consumer.commitSync(request, commitTimeout);
         } catch (CommitFailedException | RebalanceInProgressException | ProgramException.Refused e) {
             history.commit(EventType.FAIL, process, group, offsets, ClientErrors.text(e));
             recording.progress().requestCompleted(OperationKind.COMMIT, false);
