@@ -36,7 +36,12 @@ public final class ClusterHealth {
         boolean controllerFailed = cluster.incarnations().controllers().stream().anyMatch(failed::contains);
         cluster.recoveries()
                 .forEach(recovery -> new RecoveryStalls(
-                                recovery.report(), recovery.reportEvent(), faults, failed, controllerFailed)
+                                recovery.report(),
+                                recovery.reportEvent(),
+                                faults,
+                                history.cluster(),
+                                failed,
+                                controllerFailed)
                         .check(findings::add, report::add));
         new QuorumHealth(history, findings::add, report::add).check(failed);
         findings.forEach(finding -> report.add(summary(finding, history.times())));

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.timeline.ClusterTimeline;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.event.RecoveryReport;
@@ -31,6 +33,7 @@ record RecoveryStalls(
         RecoveryReport report,
         long reportEvent,
         List<RecordedFault> faults,
+        ClusterTimeline cluster,
         Set<Integer> failedNodes,
         boolean controllerFailed) {
     /** The time for a retry to take effect after its timeout. */
@@ -121,8 +124,14 @@ record RecoveryStalls(
         boolean mayLead = partition.leader().orElse(node) == node;
         return faults.stream()
                 .filter(RecordedFault::tookEffect)
-                .anyMatch(fault -> fault.effects().on(node, Effect.CORRUPTION)
-                        || (mayLead && fault.effects().on(node, Effect.DATA_LOSS)));
+                .anyMatch(fault -> mayLead
+                        ? fault.effects().on(node, Effect.CORRUPTION, Effect.DATA_LOSS)
+                        : fault.effects().on(node, Effect.CORRUPTION) && !wasInSyncAfter(fault, partition, node));
+    }
+
+    /** A follower that has been in sync since a corruption has shown that it can append to that log. */
+    private boolean wasInSyncAfter(RecordedFault fault, PartitionStatus partition, int node) {
+        return cluster.partition(partition.name()).rejoinedAfter(node, fault) != EventIndex.NEVER;
     }
 
     private List<ReplicaStatus> lagging(PartitionStatus partition) {
