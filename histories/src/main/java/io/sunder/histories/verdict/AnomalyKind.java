@@ -51,6 +51,11 @@ public enum AnomalyKind implements AnomalySelector {
             Subject.TRACE,
             "ineligible-isr-join",
             "a broker joined the ISR while it was fenced, or by a stale request"),
+    UNREGISTERED_ISR_JOIN(
+            REPLICATION,
+            Subject.TRACE,
+            "unregistered-isr-join",
+            "a restarted broker joined the ISR before it had registered"),
     INCOMPLETE_LEADER(REPLICATION, Subject.TRACE, "incomplete-leader", "an elected leader lacked committed records"),
     UNSAFE_TRUNCATION(
             REPLICATION,

@@ -60,7 +60,7 @@ import java.util.stream.Collectors;
  * observer: a 2 resigned-in=5              the broker has unloaded its coordinator
  * contract: a flush-messages=1             the contract of a topic changes; also with not-before=N, or to initial
  * contract: a applied 1 2                  these brokers have applied the last change
- * node: 2 started | node: 2 exited self    the start of a node, or its exit with the cause
+ * node: 2 started | node: 2 exited self    the start of a node with an optional incarnation, or its exit with the cause
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * header app.reads=a app.order=per-key     the header field of an application
  * application: {"kind":"catch-up",...}     an event about the application, as JSON
@@ -170,7 +170,8 @@ public final class HistoryText {
         } else if (who.equals("node")) {
             String[] parts = rest.split(" ", -1);
             String logDir = parts[0].equals("log-dir-offline") ? ",\"log-dir\":\"disk-a\"" : "";
-            String cause = parts.length > 1 ? ",\"cause\":\"" + parts[1] + "\"" : "";
+            String detail = parts[0].equals("started") ? ",\"incarnation\":%s" : ",\"cause\":\"%s\"";
+            String cause = parts.length > 1 ? detail.formatted(parts[1]) : "";
             row(
                     "\"observer\"",
                     "info",

@@ -6,6 +6,7 @@ import static io.sunder.histories.check.invariant.TracedPartition.joiners;
 import io.sunder.histories.check.invariant.RunFacts.Registration;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
 import io.sunder.histories.trace.AlterPartitionApi.Proposal;
+import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.MetadataChange.Status;
 import io.sunder.histories.trace.TraceEntry;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
@@ -38,9 +40,19 @@ final class IsrInvariants {
                 Comparator.comparingInt(Nomination::partitionEpoch).thenComparingLong(Nomination::brokerEpoch);
     }
 
+    /** A join under the registration of an earlier incarnation, which had this epoch. */
+    private record UnregisteredJoin(BrokenInvariant step, long brokerEpoch) {}
+
     private final TracedPartition partition;
     private final Map<Integer, Nomination> latestNominations = new HashMap<>();
     private final Map<Integer, Overtaken> overtaken = new HashMap<>();
+
+    /** The latest fetch of each follower, if that says that its sender has no broker epoch yet. */
+    private final Map<Integer, TraceMessage> unregisteredFetches = new HashMap<>();
+
+    /** The members of the ISR that joined it before they had registered. */
+    private final Map<Integer, UnregisteredJoin> unregisteredJoins = new TreeMap<>();
+
     private Optional<Request> request = Optional.empty();
 
     IsrInvariants(TracedPartition partition) {
@@ -66,6 +78,14 @@ final class IsrInvariants {
         overtaken.clear();
     }
 
+    void onLatestFetch(TraceMessage message, FetchApi.Request fetch) {
+        if (RunFacts.hasBrokerEpochs(message) && fetch.brokerEpoch() < 0) {
+            unregisteredFetches.put(fetch.replicaId(), message);
+        } else {
+            unregisteredFetches.remove(fetch.replicaId());
+        }
+    }
+
     /** Compares the members of a pending proposal with what is committed. Must precede each fetch that they send. */
     void watchProposal() {
         request.filter(pending -> pending.proposal.partitionEpoch() == partition.partitionEpoch())
@@ -87,6 +107,11 @@ final class IsrInvariants {
     /** Checks a state before the partition applies it, at the first entry that shows it. */
     Optional<BrokenInvariant> ofState(TraceEntry entry, List<Integer> isr) {
         watchProposal();
+        unregisteredJoins.keySet().retainAll(isr);
+        partition.latest().stream()
+                .flatMap(leadership -> joiners(leadership.isr(), isr))
+                .forEach(
+                        member -> ofRegistration(entry, member).ifPresent(join -> unregisteredJoins.put(member, join)));
         Optional<BrokenInvariant> broken = partition.latest().stream()
                 .flatMap(leadership -> joiners(leadership.isr(), isr)
                         .flatMap(member -> ofIncarnation(leadership, entry, member)
@@ -157,6 +182,52 @@ final class IsrInvariants {
                         leadership.acknowledgedOffset(member, broker.state().brokerEpoch()) < required)
                 .map(broker -> ineligible(
                         entry, member, broker, "it had restarted since it caught up, and had not caught up again"));
+    }
+
+    /**
+     * Under the registration of its earlier incarnation, a broker counts as in sync, but cannot lead (KIP-903). Its join
+     * is harmless if it registers in time, since it has the records. It is a violation once the partition needs a leader
+     * and has none. Must follow {@link #ofState}.
+     */
+    Optional<BrokenInvariant> ofLeader(int leader) {
+        unregisteredJoins
+                .entrySet()
+                .removeIf(join -> partition
+                        .run()
+                        .registration(join.getKey())
+                        .filter(broker -> broker.state().brokerEpoch() == join.getValue().brokerEpoch)
+                        .isEmpty());
+        if (leader >= 0) {
+            return Optional.empty();
+        }
+        Optional<BrokenInvariant> first =
+                unregisteredJoins.values().stream().map(UnregisteredJoin::step).findFirst();
+        unregisteredJoins.clear();
+        return first;
+    }
+
+    private Optional<UnregisteredJoin> ofRegistration(TraceEntry entry, int member) {
+        TraceMessage fetch = unregisteredFetches.get(member);
+        Nomination nomination = latestNominations.get(member);
+        if (fetch == null || nomination == null || nomination.brokerEpoch != Long.MAX_VALUE) {
+            return Optional.empty();
+        }
+        return partition
+                .run()
+                .registration(member)
+                .filter(broker ->
+                        partition.run().hasRestarted(member, broker.eventsBefore(), nomination.message.eventsBefore()))
+                .map(broker -> new UnregisteredJoin(
+                        BrokenInvariant.at(
+                                entry,
+                                AnomalyKind.UNREGISTERED_ISR_JOIN,
+                                partition,
+                                "broker " + member + " joined the ISR of " + partition.name()
+                                        + " after a restart, before it had registered again; the partition then had no leader",
+                                broker.sequence(),
+                                fetch.sequence(),
+                                nomination.message.sequence()),
+                        broker.state().brokerEpoch()));
     }
 
     /** A fenced broker, or one that shuts down, does not join (KIP-841). Only the metadata log gives that order. */

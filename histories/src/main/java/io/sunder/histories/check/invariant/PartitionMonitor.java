@@ -142,6 +142,7 @@ final class PartitionMonitor {
     private void onState(TraceEntry entry, int leader, int leaderEpoch, int partitionEpoch, List<Integer> members) {
         if (partitionEpoch > partition.partitionEpoch()) {
             report(isr.ofState(entry, members));
+            report(isr.ofLeader(leader));
             partition.onState(entry, leader, leaderEpoch, partitionEpoch, members);
         }
     }
@@ -169,6 +170,7 @@ final class PartitionMonitor {
             Optional<BrokenInvariant> truncated =
                     leadership.flatMap(current -> logs.ofLatestFetch(current, follower, request, position));
             partition.onLatestFetch(follower, request, position);
+            isr.onLatestFetch(request, fetch);
             if (partition.run().isRegistered(request, fetch)) {
                 follower.onRegisteredFetch(request);
             }

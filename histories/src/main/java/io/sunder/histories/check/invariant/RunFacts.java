@@ -4,6 +4,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.LossyElections;
 import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
@@ -12,19 +13,22 @@ import io.sunder.histories.history.event.ExitCause;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** The facts that all partitions share: the faults and contracts of the history, and the brokers in the metadata. */
 final class RunFacts {
-    /** The registration of a broker, and the sequence number of its last change. */
-    record Registration(MetadataChange.Broker state, long sequence) {}
+    /** The registration of a broker, with the sequence number of its last change and the events before that. */
+    record Registration(MetadataChange.Broker state, long sequence, long eventsBefore) {}
 
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
     private static final String LAG_TIME = "replica.lag.time.max.ms";
@@ -80,8 +84,21 @@ final class RunFacts {
                                 Effect.LOG_DIR_MOVE));
     }
 
-    void onBroker(MetadataChange.Broker state, long sequence) {
-        brokers.put(state.broker(), new Registration(state, sequence));
+    void onBroker(MetadataChange.Broker state, TraceEntry change) {
+        brokers.put(state.broker(), new Registration(state, change.sequence(), change.eventsBefore()));
+    }
+
+    /** Returns whether a broker has exited after one event, and has been started again before another. */
+    boolean hasRestarted(int broker, long fromEvent, long toEvent) {
+        List<Incarnation> all = history.cluster().incarnations().of(broker);
+        return IntStream.range(1, all.size())
+                .anyMatch(i ->
+                        all.get(i - 1).exitedEvent() >= fromEvent && all.get(i).startedEvent() < toEvent);
+    }
+
+    /** Returns whether a Fetch request has a version with the broker epoch (KIP-903). */
+    static boolean hasBrokerEpochs(TraceMessage request) {
+        return request.version() >= FIRST_FETCH_VERSION_WITH_BROKER_EPOCH;
     }
 
     Optional<Registration> registration(int broker) {
@@ -93,7 +110,7 @@ final class RunFacts {
      * broker can fetch before it has registered.
      */
     boolean isRegistered(TraceMessage request, FetchApi.Request fetch) {
-        return request.version() < FIRST_FETCH_VERSION_WITH_BROKER_EPOCH
+        return !hasBrokerEpochs(request)
                 || registration(fetch.replicaId())
                         .filter(broker -> broker.state().brokerEpoch() == fetch.brokerEpoch())
                         .isPresent();

@@ -166,7 +166,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                     state.partition(), name -> new PartitionMonitor(new TracedPartition(run, named, existed)));
             active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, named));
         } else if (change.state() instanceof MetadataChange.Broker broker) {
-            run.onBroker(broker, change.sequence());
+            run.onBroker(broker, change);
         } else if (change.state() instanceof MetadataChange.Config config) {
             run.onConfig(config);
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {

@@ -206,6 +206,54 @@ class IsrInvariantsTest extends TracedRun {
         assertBroken(fetchOfThird(8, 0), "unsafe-truncation: broker 3 truncated the committed offsets 0-9 of orders-0");
     }
 
+    /** The third replica is restarted in the first three events, and fetches all records without a broker epoch. */
+    private void thirdRestartsWithoutRegistering() {
+        history = "header\nnode: 3 started\nnode: 3 exited harness\nnode: 3 started 2";
+        trace.version(15);
+        thirdCatchesUp(7);
+        trace.at(100, 3);
+        fetchOfThird(-1, 10);
+    }
+
+    @Test
+    void aMemberUnderItsEarlierRegistrationDoesNotLeaveThePartitionWithoutALeader() {
+        thirdRestartsWithoutRegistering();
+        nominateThird(0, -1);
+        var join = trace.state(1, 0, 1, 2, 3);
+        trace.state(-1, 1, 3);
+        assertBroken(
+                join,
+                "unregistered-isr-join: broker 3 joined the ISR of orders-0 after a restart, before it had registered"
+                        + " again; the partition then had no leader");
+    }
+
+    @Test
+    void aJoinUnderAnEarlierRegistrationIsHarmlessWhileAnotherMemberCanLead() {
+        thirdRestartsWithoutRegistering();
+        nominateThird(0, -1);
+        trace.state(1, 0, 1, 2, 3);
+        trace.state(2, 1, 2, 3);
+        assertLegal();
+    }
+
+    @Test
+    void aDelayedRequestForTheEarlierIncarnationIsNoJoinOfTheRestartedOne() {
+        thirdRestartsWithoutRegistering();
+        nominateThird(0, 7);
+        trace.state(1, 0, 1, 2, 3);
+        trace.state(-1, 1, 3);
+        assertLegal();
+    }
+
+    @Test
+    void aFetchFromBeforeTheRegistrationMayLeadToAJoinAfterIt() {
+        thirdRestartsWithoutRegistering();
+        register(8, Status.ACTIVE);
+        nominateThird(0, -1);
+        trace.state(1, 0, 1, 2, 3);
+        assertLegal();
+    }
+
     private void nominateThird(int partitionEpoch, long brokerEpoch) {
         var proposal = new AlterPartitionApi.Proposal(
                 "orders-0", 0, partitionEpoch, List.of(1, 2, 3), List.of(1L, 2L, brokerEpoch), false);
