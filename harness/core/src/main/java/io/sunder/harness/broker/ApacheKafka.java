@@ -7,6 +7,7 @@ import io.sunder.harness.io.files.ClassPathCache;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.MavenClassPath;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /** Apache Kafka in KRaft mode: a published release or a local build. */
@@ -101,8 +103,26 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
-    default MetadataDecoder metadataDecoder() {
-        return new KafkaMetadataDecoder();
+    default MetadataDecoder metadataDecoder(NewerVersions newer) {
+        return new KafkaMetadataDecoder(newer);
+    }
+
+    /** Returns none if the jars are unavailable, as they may be for a run in containers. The trace then has gaps. */
+    @Override
+    default List<NewerVersions.Definition> newerVersions() {
+        try {
+            return isDescribed()
+                    ? List.of()
+                    : MessageSchemas.newerIn(
+                            jars(CacheDirectory.find(), ClusterProgress.silent()), build().orElse(toString()));
+        } catch (ClusterException e) {
+            return List.of();
+        }
+    }
+
+    /** Returns whether this is a release that Sunder was made for: the default one, or an earlier one. */
+    default boolean isDescribed() {
+        return this instanceof Release && isIdentified() && new KafkaValues(this).isDescribed();
     }
 
     @Override
@@ -111,29 +131,13 @@ public sealed interface ApacheKafka extends JvmTarget {
     }
 
     @Override
-    default List<String> replicationClasses() {
-        return List.of(
-                "kafka.cluster.*",
-                "kafka.server.*FetcherThread*",
-                "kafka.server.ReplicaManager*",
-                "kafka.server.*AlterPartitionManager*",
-                "kafka.coordinator.transaction.*",
-                "kafka.log.LogCleaner*",
-                "kafka.log.UnifiedLog*",
-                "org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime*",
-                "org.apache.kafka.coordinator.group.GroupMetadataManager*",
-                "org.apache.kafka.coordinator.group.OffsetMetadataManager*",
-                "org.apache.kafka.raft.KafkaRaftClient*",
-                "org.apache.kafka.raft.LeaderState*",
-                "org.apache.kafka.raft.QuorumState*",
-                "org.apache.kafka.storage.internals.log.Cleaner*",
-                "org.apache.kafka.storage.internals.log.LogCleaner*",
-                "org.apache.kafka.storage.internals.log.LogLoader*",
-                "org.apache.kafka.storage.internals.epoch.*",
-                "org.apache.kafka.storage.internals.log.UnifiedLog*",
-                "org.apache.kafka.storage.internals.log.Producer*",
-                "org.apache.kafka.controller.PartitionChangeBuilder*",
-                "org.apache.kafka.controller.ReplicationControlManager*");
+    default List<String> serverClasses() {
+        List<String> others = Stream.of(
+                        "clients", "common", "connect", "shaded", "shell", "streams", "tools", "trogdor")
+                .map(name -> "!org.apache.kafka." + name + ".*")
+                .toList();
+        return Stream.concat(Stream.of("kafka.*", "org.apache.kafka.*", "!*.generated.*"), others.stream())
+                .toList();
     }
 
     @Override

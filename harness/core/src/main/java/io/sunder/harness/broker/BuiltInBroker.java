@@ -4,6 +4,7 @@ import io.sunder.harness.broker.metadata.BuiltInMetadataDecoder;
 import io.sunder.harness.broker.metadata.MetadataDecoder;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -113,7 +114,7 @@ public record BuiltInBroker() implements JvmTarget {
     }
 
     @Override
-    public MetadataDecoder metadataDecoder() {
+    public MetadataDecoder metadataDecoder(NewerVersions newer) {
         return new BuiltInMetadataDecoder();
     }
 
@@ -129,10 +130,8 @@ public record BuiltInBroker() implements JvmTarget {
     }
 
     @Override
-    public List<String> replicationClasses() {
-        return Stream.of("replica", "log", "controller")
-                .map(subpackage -> "io.sunder.broker." + subpackage + ".*")
-                .toList();
+    public List<String> serverClasses() {
+        return List.of("io.sunder.broker.*");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Target.NotReady;
 import io.sunder.harness.broker.metadata.MetadataDecoder;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,15 +92,20 @@ public interface JvmTarget extends Target {
     Image image();
 
     /** Returns the decoder for the records in the controllers' metadata log. */
-    MetadataDecoder metadataDecoder();
+    MetadataDecoder metadataDecoder(NewerVersions newer);
+
+    /** Returns the versions of messages and metadata records that this target has, and Sunder's Kafka classes lack. */
+    default List<NewerVersions.Definition> newerVersions() {
+        return List.of();
+    }
 
     /**
-     * Returns name patterns, with {@code *} as wildcard, of the replication and coordinator classes. A hunt measures
-     * their coverage.
+     * Returns name patterns of the server's own classes, whose coverage a hunt measures. {@code *} is a wildcard, and a
+     * pattern that starts with {@code !} excludes classes.
      */
-    List<String> replicationClasses();
+    List<String> serverClasses();
 
-    /** Returns the available source directories and source jars of the replication classes. */
+    /** Returns the available source directories and source jars of the server. */
     default List<Path> sources(ClusterProgress progress) {
         return List.of();
     }

@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -67,6 +68,11 @@ public abstract class BrokerCluster implements AutoCloseable {
 
     public Target target() {
         return spec.target();
+    }
+
+    /** Returns the versions of messages that a node may use, and Sunder's Kafka classes lack. */
+    public NewerVersions newerVersions() {
+        return new NewerVersions(spec.newerVersions());
     }
 
     /** Returns the log directories of each broker. */

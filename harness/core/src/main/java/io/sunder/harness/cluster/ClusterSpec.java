@@ -9,6 +9,7 @@ import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.Topology;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,14 @@ public record ClusterSpec(
     public List<Target> targets() {
         return Stream.concat(Stream.of(target), faultSupport.additionalTargets().stream())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the {@link JvmTarget#newerVersions} of all {@link #targets}. */
+    public List<NewerVersions.Definition> newerVersions() {
+        return targets().stream()
+                .flatMap(each -> each.jvm().stream())
+                .flatMap(each -> each.newerVersions().stream())
                 .toList();
     }
 

@@ -173,6 +173,7 @@ public final class SimulatedRun {
                 timeLimit.toMillis(),
                 classPaths,
                 plugins,
+                run.settings().cluster().newerVersions(),
                 run.settings().simulation().logLevel(),
                 run.settings().jvmOptions().contains(InstrumentedJar.OPTION));
     }

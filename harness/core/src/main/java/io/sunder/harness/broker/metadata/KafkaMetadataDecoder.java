@@ -1,5 +1,6 @@
 package io.sunder.harness.broker.metadata;
 
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.MetadataChange.Broker;
 import io.sunder.histories.trace.MetadataChange.Status;
@@ -58,27 +59,30 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
                             MetadataRecordType.UNFENCE_BROKER_RECORD))
             .toList();
 
+    private final NewerVersions newer;
+
+    /** Creates a decoder that also reads the given versions of records. */
+    public KafkaMetadataDecoder(NewerVersions newer) {
+        this.newer = newer;
+    }
+
     @Override
     public void apply(ByteBuffer value, PartitionImage image) {
         parse(new ByteBufferAccessor(value), image.hasBrokers() ? ALL_TYPES : PARTITION_TYPES)
                 .ifPresent(message -> apply(message, image));
     }
 
-    private static Optional<ApiMessage> parse(ByteBufferAccessor in, List<MetadataRecordType> types) {
+    private Optional<ApiMessage> parse(ByteBufferAccessor in, List<MetadataRecordType> types) {
         int frameVersion = in.readUnsignedVarint();
         if (frameVersion != FRAME_VERSION) {
             throw new UnsupportedVersionException("a metadata record has the frame version " + frameVersion);
         }
         int typeId = in.readUnsignedVarint();
         int version = in.readUnsignedVarint();
-        return types.stream().filter(type -> type.id() == typeId).findFirst().map(type -> {
-            if (version > type.highestSupportedVersion()) {
-                throw new UnsupportedVersionException("a " + type + " has the version " + version);
-            }
-            ApiMessage message = type.newMetadataRecord();
-            message.read(in, (short) version);
-            return message;
-        });
+        return types.stream()
+                .filter(type -> type.id() == typeId)
+                .findFirst()
+                .map(type -> newer.read(type.newMetadataRecord(), (short) version, in.buffer()));
     }
 
     private static void apply(ApiMessage message, PartitionImage image) {

@@ -1,6 +1,6 @@
 package io.sunder.harness.link.trace;
 
-import io.sunder.harness.proxy.frame.FrameReader;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.trace.MessageBody;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -57,17 +56,18 @@ import org.apache.kafka.common.requests.ResponseHeader;
  */
 final class MessageDecoder {
     private record Conversion<M extends ApiMessage>(Class<M> type, Function<M, MessageBody> converter) {
-        MessageBody apply(ApiMessage empty, ByteBuffer body, short version) {
-            empty.read(new FrameReader(body), version);
-            return converter.apply(type.cast(empty));
+        MessageBody apply(ApiMessage message) {
+            return converter.apply(type.cast(message));
         }
     }
 
     private final Map<ApiKeys, Conversion<?>> requests = new EnumMap<>(ApiKeys.class);
     private final Map<ApiKeys, Conversion<?>> responses = new EnumMap<>(ApiKeys.class);
     private final LogMessages log;
+    private final NewerVersions newer;
 
-    MessageDecoder(TopicNames names) {
+    MessageDecoder(TopicNames names, NewerVersions newer) {
+        this.newer = newer;
         log = new LogMessages(names);
         ControlMessages control = new ControlMessages(names);
         GroupMessages group = new GroupMessages(names);
@@ -132,15 +132,6 @@ final class MessageDecoder {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Reads the header of a request, and leaves the buffer at the body. */
-    static RequestHeader requestHeader(ByteBuffer frame) {
-        RequestHeader header = RequestHeader.parse(frame);
-        if (!header.apiKey().isVersionSupported(header.apiVersion())) {
-            throw new UnsupportedVersionException("version " + header.apiVersion() + " is unknown");
-        }
-        return header;
-    }
-
     /** Moves the buffer to the body of a response. */
     static void skipResponseHeader(RequestHeader request, ByteBuffer frame) {
         ResponseHeader.parse(frame, request.apiKey().responseHeaderVersion(request.apiVersion()));
@@ -148,12 +139,12 @@ final class MessageDecoder {
 
     MessageBody decodeRequest(RequestHeader header, ByteBuffer body) {
         return Objects.requireNonNull(requests.get(header.apiKey()))
-                .apply(header.apiKey().messageType.newRequest(), body, header.apiVersion());
+                .apply(newer.read(NewerVersions.empty(header.apiKey(), true), header.apiVersion(), body));
     }
 
     MessageBody decodeResponse(RequestHeader request, ByteBuffer body) {
         return Objects.requireNonNull(responses.get(request.apiKey()))
-                .apply(request.apiKey().messageType.newResponse(), body, request.apiVersion());
+                .apply(newer.read(NewerVersions.empty(request.apiKey(), false), request.apiVersion(), body));
     }
 
     MessageBody fetch(FetchResponseData response) {

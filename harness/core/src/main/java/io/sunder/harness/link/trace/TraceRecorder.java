@@ -6,6 +6,7 @@ import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.proxy.frame.CaptureSource;
 import io.sunder.harness.proxy.frame.CapturedEvent;
 import io.sunder.harness.proxy.frame.FrameCapture;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.trace.TraceMessage.Handling;
@@ -123,15 +124,16 @@ public final class TraceRecorder implements AutoCloseable {
      * Starts following the links of a mesh, which must not have connections yet.
      *
      * @param metadata the target's metadata log, if its format is known
+     * @param newer the versions of messages that only the target has
      */
-    public synchronized void start(LinkMesh mesh, Optional<MetadataLog> metadata, Mode mode) {
+    public synchronized void start(LinkMesh mesh, Optional<MetadataLog> metadata, NewerVersions newer, Mode mode) {
         Map<String, LinkId> proxies = mesh.proxies();
         proxies.forEach((name, link) -> routes.put(name, new Route(link.from(), link.to())));
         proxies.entrySet().stream()
                 .filter(proxy -> proxy.getValue().isFromInstance())
                 .map(Map.Entry::getKey)
                 .forEach(exactProxies::add);
-        TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed);
+        TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed, newer);
         activity = traffic.activity();
         boolean hasInstances = proxies.values().stream()
                 .anyMatch(link -> InstanceNames.number(link.from()).isPresent());
@@ -143,7 +145,7 @@ public final class TraceRecorder implements AutoCloseable {
         }
         try {
             List<CaptureSource> sources = mesh.capture(
-                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances)),
+                    new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances), newer.definitions()),
                     new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
             hasRemoteEngines = sources.size() > 1;
             decoder = Optional.of(traffic);
@@ -168,7 +170,7 @@ public final class TraceRecorder implements AutoCloseable {
 
     /** Returns the names of the APIs whose messages a trace has. */
     public static List<String> recordedApis() {
-        return new MessageDecoder(new TopicNames())
+        return new MessageDecoder(new TopicNames(), NewerVersions.NONE)
                 .apiKeys().stream().map(key -> ApiKeys.forId(key).name).sorted().toList();
     }
 

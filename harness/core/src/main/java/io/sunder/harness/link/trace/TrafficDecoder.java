@@ -1,7 +1,7 @@
 package io.sunder.harness.link.trace;
 
 import io.sunder.harness.proxy.frame.CapturedEvent;
-import io.sunder.harness.proxy.frame.FrameReader;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.MessageDelivery;
@@ -45,6 +45,7 @@ final class TrafficDecoder {
             ApiKeys.CONSUMER_GROUP_HEARTBEAT);
 
     private final MessageDecoder messages;
+    private final NewerVersions newer;
     private final EventFeed feed;
     private final InstanceActivity activity = new InstanceActivity();
     private final FetchSessions sessions;
@@ -98,11 +99,12 @@ final class TrafficDecoder {
         }
     }
 
-    TrafficDecoder(TopicNames names, Optional<TraceRecorder.MetadataLog> metadataLog, EventFeed feed) {
-
+    TrafficDecoder(
+            TopicNames names, Optional<TraceRecorder.MetadataLog> metadataLog, EventFeed feed, NewerVersions newer) {
         this.feed = feed;
+        this.newer = newer;
         this.sessions = new FetchSessions(names);
-        this.messages = new MessageDecoder(names);
+        this.messages = new MessageDecoder(names, newer);
         this.metadata = metadataLog.map(log -> new CommittedMetadata(log, names));
     }
 
@@ -193,8 +195,12 @@ final class TrafficDecoder {
     /** Records a frame, or returns why that is impossible. */
     private Optional<String> decode(Connection connection, CapturedEvent event, InFlight exchange) {
         ApiKeys api = exchange.header.apiKey();
-        if (!api.isVersionSupported(exchange.header.apiVersion())) {
-            return Optional.of("Sunder knows only the versions " + api.oldestVersion() + " to " + api.latestVersion());
+        short version = exchange.header.apiVersion();
+        Optional<String> unknownVersion = api.isVersionSupported(version)
+                ? Optional.empty()
+                : newer.problem(NewerVersions.empty(api, event.kind() == CapturedEvent.Kind.REQUEST), version);
+        if (unknownVersion.isPresent()) {
+            return unknownVersion;
         }
 
         try {
@@ -212,7 +218,7 @@ final class TrafficDecoder {
 
     private void request(Connection connection, CapturedEvent event, InFlight request) {
         ByteBuffer frame = event.bytes().slice();
-        RequestHeader header = MessageDecoder.requestHeader(frame);
+        RequestHeader header = RequestHeader.parse(frame);
         request.header = header;
         if (header.apiKey() == ApiKeys.METADATA) {
             connection.instance().ifPresent(instance -> activity.named(instance, namedTopics(header, frame)));
@@ -220,7 +226,7 @@ final class TrafficDecoder {
         }
         Supplier<MessageBody> body = () -> messages.decodeRequest(header, frame);
         if (header.apiKey() == ApiKeys.FETCH) {
-            FetchRequestData data = new FetchRequestData(new FrameReader(frame), header.apiVersion());
+            FetchRequestData data = newer.read(new FetchRequestData(), header.apiVersion(), frame);
             FetchSessions.Session session = sessions.resolve(connection.route.to(), data);
             request.session = Optional.of(session).filter(any -> FetchSessions.isFull(data));
             body = () -> LogMessages.fetch(data, session.positions());
@@ -228,8 +234,9 @@ final class TrafficDecoder {
         request.sequence = message(connection, connection.route, event, header, -1, body);
     }
 
-    private static List<String> namedTopics(RequestHeader header, ByteBuffer frame) {
-        var topics = new MetadataRequestData(new FrameReader(frame), header.apiVersion()).topics();
+    private List<String> namedTopics(RequestHeader header, ByteBuffer frame) {
+        var topics = newer.read(new MetadataRequestData(), header.apiVersion(), frame)
+                .topics();
         return Stream.ofNullable(topics)
                 .flatMap(List::stream)
                 .flatMap(topic -> Stream.ofNullable(topic.name()))
@@ -249,7 +256,7 @@ final class TrafficDecoder {
             message(connection, route, event, header, request.sequence, () -> messages.decodeResponse(header, frame));
             return;
         }
-        FetchResponseData data = new FetchResponseData(new FrameReader(frame), header.apiVersion());
+        FetchResponseData data = newer.read(new FetchResponseData(), header.apiVersion(), frame);
         request.session.ifPresent(session -> sessions.start(route.from(), data.sessionId(), session));
         long sequence = message(connection, route, event, header, request.sequence, () -> messages.fetch(data));
         request.session
@@ -330,19 +337,18 @@ final class TrafficDecoder {
      */
     Optional<MessageBody> preview(long connection, boolean request, ByteBuffer frame) {
         Optional<RequestHeader> found = request
-                ? Optional.of(MessageDecoder.requestHeader(frame)).filter(one -> one.apiKey() != ApiKeys.FETCH)
+                ? Optional.of(RequestHeader.parse(frame)).filter(one -> one.apiKey() != ApiKeys.FETCH)
                 : Optional.ofNullable(connections.get(connection))
                         .map(known -> known.inFlight.get(frame.getInt(0)))
                         .map(inFlight -> inFlight.header);
-        return found.filter(header -> header.apiKey().isVersionSupported(header.apiVersion()))
-                .filter(header -> feed.awaits(header.apiKey().name, request))
+        return found.filter(header -> feed.awaits(header.apiKey().name, request))
                 .map(header -> {
                     if (request) {
                         return messages.decodeRequest(header, frame);
                     }
                     MessageDecoder.skipResponseHeader(header, frame);
                     return header.apiKey() == ApiKeys.FETCH
-                            ? messages.fetch(new FetchResponseData(new FrameReader(frame), header.apiVersion()))
+                            ? messages.fetch(newer.read(new FetchResponseData(), header.apiVersion(), frame))
                             : messages.decodeResponse(header, frame);
                 });
     }

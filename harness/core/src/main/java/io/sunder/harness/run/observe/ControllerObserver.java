@@ -50,7 +50,8 @@ public final class ControllerObserver implements AutoCloseable {
         this.replicated = cluster.controllerAddresses().size() > 1;
         this.follower = cluster.target()
                 .jvm()
-                .map(target -> MetadataLogFollower.of(cluster.controllerAddresses(), target.metadataDecoder()));
+                .map(target -> MetadataLogFollower.of(
+                        cluster.controllerAddresses(), target.metadataDecoder(cluster.newerVersions())));
     }
 
     /** Returns the quorum as of the last poll; empty if Sunder cannot read the log. Does not wait for a poll. */

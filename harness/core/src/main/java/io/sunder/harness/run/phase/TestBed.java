@@ -141,6 +141,7 @@ public final class TestBed implements AutoCloseable {
             trace.start(
                     mesh,
                     metadataLog(),
+                    cluster.newerVersions(),
                     run.settings().runtime().replaysExactly()
                             ? TraceRecorder.Mode.INLINE
                             : TraceRecorder.Mode.BACKGROUND);
@@ -174,7 +175,8 @@ public final class TestBed implements AutoCloseable {
                 .jvm()
                 .filter(any -> cluster.hosts().size() > 1 || !cluster.hasCombinedNodes())
                 .map(target -> new MetadataLog(
-                        target.metadataDecoder(), cluster.hasCombinedNodes() ? ofCombinedNodes : Visibility.COMMITTED));
+                        target.metadataDecoder(cluster.newerVersions()),
+                        cluster.hasCombinedNodes() ? ofCombinedNodes : Visibility.COMMITTED));
     }
 
     /** Rejects triggers that could never fire, before the nodes start. */

@@ -10,6 +10,7 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.net.SimulatedNetwork;
 import java.nio.file.Path;
@@ -42,6 +43,12 @@ public final class SimulatedCluster extends BrokerCluster {
                 .map(node -> new SimulatedNode(node, NodeFiles.of(runDirectory, node), spec, addresses))
                 .toList();
         return new SimulatedCluster(spec, addresses, members);
+    }
+
+    /** Loading the target's classes here would add steps to a worker's first simulation only. */
+    @Override
+    public NewerVersions newerVersions() {
+        return WorkerContext.current().newerVersions();
     }
 
     @Override

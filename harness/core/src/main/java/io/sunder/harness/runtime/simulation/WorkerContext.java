@@ -2,6 +2,7 @@ package io.sunder.harness.runtime.simulation;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.NodeFiles;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.simulator.ProgramClassLoader;
 import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
@@ -21,11 +22,13 @@ final class WorkerContext implements AutoCloseable {
 
     private final WorkerRequest request;
     private final Map<NodeFiles, PrintStream> detailedLogs = new HashMap<>();
+    private final NewerVersions newerVersions;
     private int clusters;
 
     WorkerContext(Map<List<String>, ClassLoader> loaders, WorkerRequest request) {
         this.loaders = loaders;
         this.request = request;
+        this.newerVersions = new NewerVersions(request.newerVersions());
     }
 
     static WorkerContext current() {
@@ -48,6 +51,10 @@ final class WorkerContext implements AutoCloseable {
     /** Counts a new cluster, and returns how many were created before it. */
     int countCluster() {
         return clusters++;
+    }
+
+    NewerVersions newerVersions() {
+        return newerVersions;
     }
 
     LogLevel logLevel() {

@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.simulation;
 
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param timeLimitMillis the virtual time after which the simulation counts as stuck
  * @param classPaths the rewritten jars of each target that the nodes may run
  * @param plugins the rewritten jars that each target needs in addition for this scenario
+ * @param newerVersions see {@link NewerVersions}
  * @param logLevel below INFO, each node also writes a {@code debug.log}
  * @param coverage whether to write the code coverage to the run directory
  */
@@ -23,5 +25,6 @@ public record WorkerRequest(
         long timeLimitMillis,
         Map<String, List<String>> classPaths,
         Map<String, List<String>> plugins,
+        List<NewerVersions.Definition> newerVersions,
         LogLevel logLevel,
         boolean coverage) {}

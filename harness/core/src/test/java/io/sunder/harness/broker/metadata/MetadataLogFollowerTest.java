@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.broker.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.broker.metadata.PartitionImage.Change;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -26,7 +27,7 @@ class MetadataLogFollowerTest {
     private final FakeController second = new FakeController(102);
     private final FakeController third = new FakeController(103);
     private final MetadataLogFollower follower =
-            new MetadataLogFollower(List.of(first, second, third), new KafkaMetadataDecoder());
+            new MetadataLogFollower(List.of(first, second, third), new KafkaMetadataDecoder(NewerVersions.NONE));
 
     @BeforeEach
     void createTopic() {

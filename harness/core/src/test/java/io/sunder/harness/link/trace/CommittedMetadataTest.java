@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.metadata.KafkaMetadataDecoder;
 import io.sunder.harness.link.trace.TraceRecorder.MetadataLog;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.trace.EntryText;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
@@ -34,8 +35,8 @@ class CommittedMetadataTest {
     private static final Uuid ORDERS = new Uuid(7, 8);
 
     private final TopicNames names = new TopicNames();
-    private final CommittedMetadata log =
-            new CommittedMetadata(new MetadataLog(new KafkaMetadataDecoder(), MetadataLog.Visibility.COMMITTED), names);
+    private final CommittedMetadata log = new CommittedMetadata(
+            new MetadataLog(new KafkaMetadataDecoder(NewerVersions.NONE), MetadataLog.Visibility.COMMITTED), names);
 
     @BeforeEach
     void createTopic() {

@@ -6,6 +6,7 @@ import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.proxy.ToxiproxyServer;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.trace.EntryText;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
@@ -107,7 +108,7 @@ abstract class TracedLinks {
             mesh.add(List.of(new LinkEndpoint(INSTANCE, any, upstream)));
         }
         recorder = closing(new TraceRecorder(System::nanoTime));
-        recorder.start(mesh, Optional.empty(), TraceRecorder.Mode.BACKGROUND);
+        recorder.start(mesh, Optional.empty(), NewerVersions.NONE, TraceRecorder.Mode.BACKGROUND);
         recorder.registerTopicIds(Map.of("orders", ORDERS.toString()));
     }
 

@@ -120,7 +120,6 @@ public record FrameRule(
     /** Returns whether a request header matches the rule's API and client id. */
     boolean matches(RequestHead request) {
         return request.apiKey() == api.id
-                && request.api().isPresent()
                 && (attributes.clientId().isEmpty() || attributes.clientId().equals(request.clientId()));
     }
 

@@ -7,6 +7,7 @@ import io.sunder.harness.proxy.frame.FrameContents;
 import io.sunder.harness.proxy.frame.FrameContents.Partition;
 import io.sunder.harness.proxy.frame.FrameScanner;
 import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.harness.proxy.frame.ProtocolState;
 import io.sunder.harness.proxy.frame.ProtocolState.RequestHead;
 import java.nio.ByteBuffer;
@@ -163,6 +164,7 @@ final class FrameStage extends TimedStage {
                 .map(request ->
                         rules.stream().filter(rule -> rule.matches(request)).toList())
                 .orElse(List.of());
+        NewerVersions newer = flow.tap().newerVersions();
         List<Partition> partitions = List.of();
         boolean readBody =
                 matching.stream().anyMatch(FrameRule::needsBody) && scanner.frameBytes() <= MAX_BUFFERED_FRAME_BYTES;
@@ -171,17 +173,19 @@ final class FrameStage extends TimedStage {
                 return;
             }
             partitions = read(
-                    frame -> FrameContents.partitions(scanner.request().orElseThrow(), requests, frame), List.of());
+                    frame -> FrameContents.partitions(scanner.request().orElseThrow(), requests, frame, newer),
+                    List.of());
         }
         for (FrameRule rule : matching) {
             if (!rule.matches(partitions)
-                    || !rule.matchesTransaction(
-                            () -> readBody ? read(FrameContents::transactionalIds, List.of()) : List.of())) {
+                    || !rule.matchesTransaction(() -> readBody
+                            ? read(frame -> FrameContents.transactionalIds(frame, newer), List.of())
+                            : List.of())) {
                 continue;
             }
             Optional<ByteBuffer> errorResponse = rule.injectedError()
                     .filter(error -> readBody)
-                    .flatMap(error -> read(error::responseTo, Optional.empty()));
+                    .flatMap(error -> read(frame -> error.responseTo(frame, newer), Optional.empty()));
             // Forward a request that expects no response, or whose response cannot carry the error.
             if (rule.injectedError().isPresent() == errorResponse.isPresent() && rule.selectsNext(flow.random())) {
                 errorResponse.ifPresent(frame -> injectError(rule, frame));

@@ -61,7 +61,8 @@ public final class ConnectionTap {
         }
         var request = new RequestHead(head.getShort(0), head.getShort(Short.BYTES), head.getInt(Integer.BYTES), "");
         inFlight.add(request);
-        return Optional.of(new FrameCopy(ApiKeys.forId(request.apiKey()), request.version(), true, length));
+        return Optional.of(new FrameCopy(
+                ApiKeys.forId(request.apiKey()), request.version(), true, length, capture.newerVersions()));
     }
 
     Optional<FrameCopy> selectResponse(ByteBuffer head, int length) {
@@ -69,10 +70,15 @@ public final class ConnectionTap {
             RequestHead request = requests.next();
             if (request.correlationId() == head.getInt(0)) {
                 requests.remove();
-                return Optional.of(new FrameCopy(ApiKeys.forId(request.apiKey()), request.version(), false, length));
+                return Optional.of(new FrameCopy(
+                        ApiKeys.forId(request.apiKey()), request.version(), false, length, capture.newerVersions()));
             }
         }
         return Optional.empty();
+    }
+
+    NewerVersions newerVersions() {
+        return capture.newerVersions();
     }
 
     boolean isBackedUp() {

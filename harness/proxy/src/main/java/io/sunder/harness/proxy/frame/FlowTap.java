@@ -63,6 +63,11 @@ public final class FlowTap {
         }
     }
 
+    /** Returns the target's newer versions of messages, as the reader of the trace has given them. */
+    public NewerVersions newerVersions() {
+        return connection.newerVersions();
+    }
+
     /** Returns whether the flow must not read from its source for now; see {@link FrameCapture#isFull}. */
     public boolean isBackedUp() {
         return connection.isBackedUp();

@@ -29,9 +29,10 @@ public final class FrameCapture implements CaptureSource {
      *
      * @param proxies the names of the proxies whose new connections are captured
      * @param apis the keys of the APIs whose requests and responses are captured
+     * @param newer see {@link NewerVersions}
      */
-    public record Selection(Set<String> proxies, Set<Short> apis) {
-        public static final Selection NOTHING = new Selection(Set.of(), Set.of());
+    public record Selection(Set<String> proxies, Set<Short> apis, List<NewerVersions.Definition> newer) {
+        public static final Selection NOTHING = new Selection(Set.of(), Set.of(), List.of());
     }
 
     /**
@@ -74,6 +75,7 @@ public final class FrameCapture implements CaptureSource {
     private final ArrayDeque<CapturedEvent> queue = new ArrayDeque<>();
     private volatile Selection selection = Selection.NOTHING;
     private volatile Context context = Context.REMOTE;
+    private volatile NewerVersions newerVersions = NewerVersions.NONE;
     private volatile long queuedBytes;
     private long drainedNanos;
     private long connections;
@@ -83,8 +85,13 @@ public final class FrameCapture implements CaptureSource {
     /** Starts capturing the connections that are opened from now on. */
     public synchronized void start(Selection newSelection, Context newContext) {
         context = newContext;
+        newerVersions = new NewerVersions(newSelection.newer());
         drainedNanos = newContext.nanoTime().getAsLong();
         selection = newSelection;
+    }
+
+    NewerVersions newerVersions() {
+        return newerVersions;
     }
 
     Preview preview() {

@@ -16,7 +16,6 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,8 @@ public final class FrameContents {
      * @param frame the frame without its size prefix
      * @throws RuntimeException if kafka-clients cannot parse the frame
      */
-    public static List<Partition> partitions(RequestHead request, boolean isRequest, ByteBuffer frame) {
+    public static List<Partition> partitions(
+            RequestHead request, boolean isRequest, ByteBuffer frame, NewerVersions newer) {
         ApiKeys api = ApiKeys.forId(request.apiKey());
         short version = request.version();
         if (isRequest) {
@@ -67,22 +67,24 @@ public final class FrameContents {
         } else {
             ResponseHeader.parse(frame, api.responseHeaderVersion(version));
         }
-        ByteBufferAccessor body = new FrameReader(frame);
+
         List<Partition> found = new ArrayList<>();
         if (api == ApiKeys.FETCH && isRequest) {
-            for (var topic : new FetchRequestData(body, version).topics()) {
+            for (var topic : newer.read(new FetchRequestData(), version, frame).topics()) {
                 topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partition()));
             }
         } else if (api == ApiKeys.FETCH) {
-            for (var topic : new FetchResponseData(body, version).responses()) {
+            for (var topic : newer.read(new FetchResponseData(), version, frame).responses()) {
                 topic.partitions().forEach(one -> add(found, topic.topic(), topic.topicId(), one.partitionIndex()));
             }
         } else if (api == ApiKeys.PRODUCE && isRequest) {
-            for (var topic : new ProduceRequestData(body, version).topicData()) {
+            for (var topic :
+                    newer.read(new ProduceRequestData(), version, frame).topicData()) {
                 topic.partitionData().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
             }
         } else if (api == ApiKeys.PRODUCE) {
-            for (var topic : new ProduceResponseData(body, version).responses()) {
+            for (var topic :
+                    newer.read(new ProduceResponseData(), version, frame).responses()) {
                 topic.partitionResponses().forEach(one -> add(found, topic.name(), topic.topicId(), one.index()));
             }
         }
@@ -94,18 +96,26 @@ public final class FrameContents {
      *
      * @param frame the request without its size prefix
      */
-    public static List<String> transactionalIds(ByteBuffer frame) {
+    public static List<String> transactionalIds(ByteBuffer frame, NewerVersions newer) {
         RequestHeader header = RequestHeader.parse(frame);
         short version = header.apiVersion();
-        ByteBufferAccessor body = new FrameReader(frame);
+
         return switch (header.apiKey()) {
-            case PRODUCE -> ifAny(new ProduceRequestData(body, version).transactionalId());
-            case INIT_PRODUCER_ID -> ifAny(new InitProducerIdRequestData(body, version).transactionalId());
-            case ADD_OFFSETS_TO_TXN -> ifAny(new AddOffsetsToTxnRequestData(body, version).transactionalId());
-            case TXN_OFFSET_COMMIT -> ifAny(new TxnOffsetCommitRequestData(body, version).transactionalId());
-            case END_TXN -> ifAny(new EndTxnRequestData(body, version).transactionalId());
+            case PRODUCE ->
+                ifAny(newer.read(new ProduceRequestData(), version, frame).transactionalId());
+            case INIT_PRODUCER_ID ->
+                ifAny(newer.read(new InitProducerIdRequestData(), version, frame)
+                        .transactionalId());
+            case ADD_OFFSETS_TO_TXN ->
+                ifAny(newer.read(new AddOffsetsToTxnRequestData(), version, frame)
+                        .transactionalId());
+            case TXN_OFFSET_COMMIT ->
+                ifAny(newer.read(new TxnOffsetCommitRequestData(), version, frame)
+                        .transactionalId());
+            case END_TXN ->
+                ifAny(newer.read(new EndTxnRequestData(), version, frame).transactionalId());
             case ADD_PARTITIONS_TO_TXN -> {
-                AddPartitionsToTxnRequestData data = new AddPartitionsToTxnRequestData(body, version);
+                AddPartitionsToTxnRequestData data = newer.read(new AddPartitionsToTxnRequestData(), version, frame);
                 yield data.transactions().isEmpty()
                         ? ifAny(data.v3AndBelowTransactionalId())
                         : data.transactions().stream()

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.types.ArrayOf;
 import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.CompactArrayOf;
+import org.apache.kafka.common.protocol.types.NullableSchema;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
@@ -43,7 +46,26 @@ public final class FrameCopy {
     private static final int CONTROL_FLAG = 0x20;
     private static final ByteBuffer METADATA_NAME = StandardCharsets.UTF_8.encode(Topic.CLUSTER_METADATA_TOPIC_NAME);
     private static final Map<Type, Integer> FIXED_SIZES = Map.of(
-            Type.BOOLEAN, 1, Type.INT8, 1, Type.INT16, 2, Type.UINT16, 2, Type.INT32, 4, Type.INT64, 8, Type.UUID, 16);
+            Type.BOOLEAN,
+            1,
+            Type.INT8,
+            1,
+            Type.INT16,
+            2,
+            Type.UINT16,
+            2,
+            Type.INT32,
+            4,
+            Type.UNSIGNED_INT32,
+            4,
+            Type.INT64,
+            8,
+            Type.FLOAT64,
+            8,
+            Type.UUID,
+            16);
+    private static final Set<Type> COMPACT_BYTES =
+            Set.of(Type.COMPACT_STRING, Type.COMPACT_NULLABLE_STRING, Type.COMPACT_BYTES, Type.COMPACT_NULLABLE_BYTES);
 
     /** The remaining steps, the next one first. It runs once no bytes remain to be copied or skipped. */
     private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
@@ -56,17 +78,18 @@ public final class FrameCopy {
     private boolean inMetadataLog;
 
     /** Starts the copy of a frame, whose size excludes its prefix. Of an unknown version, only the head is copied. */
-    FrameCopy(ApiKeys api, short version, boolean request, int size) {
+    FrameCopy(ApiKeys api, short version, boolean request, int size, NewerVersions newer) {
         remainingBytes = size;
-        if (!api.isVersionSupported(version)) {
+        Optional<Type> body = newer.schema(api, version, request);
+        if (body.isEmpty()) {
             copy(Math.min(size, FrameSplitter.HEAD_BYTES), () -> {});
         } else if (!hasRecords(api, request)) {
             copy(Math.min(size, MAX_FIELD_BYTES), () -> {});
         } else if (request) {
-            steps.push(() -> value(api.messageType.requestSchemas()[version]));
+            steps.push(() -> value(body.get()));
             value(RequestHeaderData.SCHEMAS[api.requestHeaderVersion(version)]);
         } else {
-            steps.push(() -> value(api.messageType.responseSchemas()[version]));
+            steps.push(() -> value(body.get()));
             value(ResponseHeaderData.SCHEMAS[api.responseHeaderVersion(version)]);
         }
         advance();
@@ -129,6 +152,8 @@ public final class FrameCopy {
         Integer fixed = FIXED_SIZES.get(type);
         if (fixed != null) {
             copy(fixed, () -> {});
+        } else if (type instanceof NullableSchema schema) {
+            copy(1, () -> fields(schema.fields(), copy.get(copy.position() - 1) < 0 ? schema.numFields() : 0));
         } else if (type instanceof Schema schema) {
             fields(schema.fields(), 0);
         } else if (type instanceof ArrayOf || type instanceof CompactArrayOf) {
@@ -138,7 +163,7 @@ public final class FrameCopy {
             varint(count -> repeat(count, () -> varint(tag -> varint(size -> copy(size, () -> {})))));
         } else if (type == Type.STRING || type == Type.NULLABLE_STRING) {
             copy(Short.BYTES, () -> copy(Math.max(0, copy.getShort(copy.position() - Short.BYTES)), () -> {}));
-        } else if (type == Type.COMPACT_STRING || type == Type.COMPACT_NULLABLE_STRING) {
+        } else if (COMPACT_BYTES.contains(type)) {
             length(true, size -> copy(Math.max(0, size), () -> {}));
         } else if (type == Type.RECORDS || type == Type.NULLABLE_RECORDS) {
             records(false);

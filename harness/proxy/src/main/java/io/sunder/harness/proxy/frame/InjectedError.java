@@ -62,22 +62,34 @@ public record InjectedError(Errors error) {
      * {@code acks=0}), or if the response version cannot carry the error.
      *
      * @param request a frame without its size prefix
-     * @throws RuntimeException if kafka-clients cannot parse the request
+     * @throws RuntimeException if the request cannot be parsed
      */
-    public Optional<ByteBuffer> responseTo(ByteBuffer request) {
+    public Optional<ByteBuffer> responseTo(ByteBuffer request, NewerVersions newer) {
         RequestHeader header = RequestHeader.parse(request);
-        AbstractRequest parsed =
-                AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new FrameReader(request)).request;
-        AbstractResponse response = parsed.getErrorResponse(0, error.exception());
+        ApiKeys api = header.apiKey();
+        ApiMessage type = NewerVersions.empty(api, true);
+        short known = NewerVersions.knownVersion(type, header.apiVersion());
+        FrameReader body = new FrameReader(newer.toKnown(type, header.apiVersion(), request));
+        AbstractResponse response =
+                AbstractRequest.parseRequest(api, known, body).request.getErrorResponse(0, error.exception());
         if (response == null) {
             return Optional.empty();
         }
-        ByteBuffer written = serializeResponse(header, response.data());
+        RequestHeader knownHeader = new RequestHeader(api, known, header.clientId(), header.correlationId());
+        ByteBuffer written = serializeResponse(knownHeader, response.data());
         // Parse it again, because an old version may lack the error field. DescribeLogDirs v1 does.
-        boolean carried = AbstractResponse.parseResponse(written.duplicate(), header)
+        if (!AbstractResponse.parseResponse(written.duplicate(), knownHeader)
                 .errorCounts()
-                .containsKey(error);
-        return carried ? Optional.of(withSizePrefix(written)) : Optional.empty();
+                .containsKey(error)) {
+            return Optional.empty();
+        }
+        int headerBytes = knownHeader.toResponseHeader().size();
+        ByteBuffer converted = newer.fromKnown(
+                response.data(), header.apiVersion(), written.duplicate().position(headerBytes));
+        return Optional.of(withSizePrefix(ByteBuffer.allocate(headerBytes + converted.remaining())
+                .put(written.limit(headerBytes))
+                .put(converted)
+                .flip()));
     }
 
     /** Returns a size-prefixed request with the same correlation id that has no effect and works on every broker. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.histories.trace.TraceMessage.Handling;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class FrameCaptureTest {
     @BeforeEach
     void fill() {
         capture.start(
-                new FrameCapture.Selection(Set.of("p"), Set.of()),
+                new FrameCapture.Selection(Set.of("p"), Set.of(), List.of()),
                 new FrameCapture.Context(() -> nanos, () -> 0, () -> {}));
         for (int i = 0; i < FRAMES; i++) {
             capture.add(CapturedEvent.Kind.REQUEST, "p", 0, i, Handling.FORWARDED, 0, ByteBuffer.allocate(1 << 20));

@@ -142,7 +142,7 @@ class FrameCopyTest {
     }
 
     private static ByteBuffer copy(ApiKeys api, short version, boolean request, ByteBuffer frame, int chunkBytes) {
-        FrameCopy copy = new FrameCopy(api, version, request, frame.remaining());
+        FrameCopy copy = new FrameCopy(api, version, request, frame.remaining(), NewerVersions.NONE);
         for (int at = 0; at < frame.remaining(); at += chunkBytes) {
             copy.add(Unpooled.wrappedBuffer(frame), at, Math.min(chunkBytes, frame.remaining() - at));
         }

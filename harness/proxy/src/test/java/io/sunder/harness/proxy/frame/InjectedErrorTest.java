@@ -239,7 +239,8 @@ class InjectedErrorTest {
                     RequestUtils.serialize(header.data(), header.headerVersion(), header.data(), header.headerVersion())
                             .slice(0, header.size()));
             body.writeTo(request);
-            Optional<ByteBuffer> reply = new InjectedError(Errors.NOT_CONTROLLER).responseTo(request.flip());
+            Optional<ByteBuffer> reply =
+                    new InjectedError(Errors.NOT_CONTROLLER).responseTo(request.flip(), NewerVersions.NONE);
             if (api == ApiKeys.DESCRIBE_LOG_DIRS && version < 3) {
                 assertTrue(reply.isEmpty(), "these versions have no error field");
                 continue;

@@ -378,13 +378,13 @@ class KafkaFramesTest {
     }
 
     @Test
-    void anUnknownApiVersionPasses() throws IOException {
-        add("kafka_hold", "upstream", "'api':'Metadata'");
+    void anUnknownApiVersionIsSelectedByItsHeader() throws IOException {
+        add("kafka_close", "upstream", "'api':'Metadata'");
         byte[] future = metadata(1, "c");
         future[7] = 90;
         send(client, future);
-        assertArrives(server, future);
-        assertEquals(0, counter("frames_matched_total"));
+        assertEquals(-1, server.getInputStream().read());
+        assertEquals(1, counter("frames_matched_total"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sunder.harness.proxy.flow.FlowStage;
 import io.sunder.harness.proxy.frame.InjectedError;
+import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.harness.proxy.frame.ProtocolState;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -27,7 +28,7 @@ class HostileFramesTest {
         var topics = Collections.nCopies(500_000, new MetadataRequestTopic().setName(""));
         ByteBuffer frame = new MetadataRequest(new MetadataRequestData().setTopics(topics), version)
                 .serializeWithHeader(new RequestHeader(ApiKeys.METADATA, version, "", 1));
-        assertThatThrownBy(() -> new InjectedError(Errors.UNKNOWN_SERVER_ERROR).responseTo(frame))
+        assertThatThrownBy(() -> new InjectedError(Errors.UNKNOWN_SERVER_ERROR).responseTo(frame, NewerVersions.NONE))
                 .hasMessageContaining("fields");
     }
 
