@@ -15,7 +15,7 @@ workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 20}
 time-limit: 12s
 faults:
   # The first segments are now only in the remote tier.
-  - {id: disk-replaced, at: 6s, wipe: 3, restart-after: 1s}
+  - {id: disk-replaced, at: 6s, wipe: 3, restart-after: 3s}
 seed: 1
 reproduces:
   ticket: kafka-last-tiered-offset

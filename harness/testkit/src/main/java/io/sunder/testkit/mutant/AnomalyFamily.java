@@ -25,7 +25,7 @@ enum AnomalyFamily {
     /** A group continues at its committed offsets. */
     PROCESSING("lost-commit group-skip twice-processed lost-processing"),
     /** All nodes follow one committed metadata log. A node that notices a conflict with its own log exits. */
-    METADATA("lost-metadata stalled-metadata metadata-divergence node-exit"),
+    METADATA("lost-metadata stalled-metadata metadata-divergence misplaced-replica node-exit"),
     /** Everything advances after the last heal. */
     PROGRESS("no-progress hanging-transaction");
 

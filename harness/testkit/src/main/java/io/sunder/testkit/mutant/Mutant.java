@@ -26,8 +26,12 @@ public final class Mutant {
     /** The mutants that are reserved for a final measurement. Their names say nothing about them. */
     public static final List<Mutant> HELD_OUT = read("held-out");
 
+    /** The mutants that only test the recognizers of known bugs. */
+    private static final List<Mutant> NEIGHBOURS = read("neighbours");
+
     private final String directory;
     private final String name;
+    private final Optional<String> beside;
     private final Set<AnomalyKind> anomalies;
     private final Site site;
     private final Change change;
@@ -38,6 +42,7 @@ public final class Mutant {
                 "area",
                 "about",
                 "reverts",
+                "beside",
                 "breaks",
                 "in",
                 "at",
@@ -51,6 +56,7 @@ public final class Mutant {
                 "jump");
         this.directory = directory;
         this.name = entries.text("name");
+        this.beside = entries.find("beside").map(YamlValue::text);
         this.anomalies = entries.required("breaks").list().stream()
                 .flatMap(guarantee -> guarantee.constant(AnomalyFamily.class).anomalies().stream())
                 .collect(Collectors.toUnmodifiableSet());
@@ -97,9 +103,9 @@ public final class Mutant {
         }
     }
 
-    /** Returns the mutants of both sets. */
+    /** Returns the mutants of all sets. */
     public static List<Mutant> all() {
-        return Stream.concat(TUNING.stream(), HELD_OUT.stream()).toList();
+        return Stream.of(TUNING, HELD_OUT, NEIGHBOURS).flatMap(List::stream).toList();
     }
 
     public static Optional<Mutant> named(String name) {
@@ -109,6 +115,11 @@ public final class Mutant {
     /** Returns the argument of {@code --defect}. */
     public String name() {
         return name;
+    }
+
+    /** Returns the ticket of the recognized bug whose method this mutant changes, if there is one. */
+    public Optional<String> beside() {
+        return beside;
     }
 
     /** Returns the YAML of a scenario that exposes this mutant in simulation. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.diagnosis.bug.KnownBug;
+import io.sunder.harness.diagnosis.bug.Recognizers;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -121,6 +123,14 @@ class MutatedKafkaTest {
 
         assertThat(new ApacheKafka.Home(MutatedKafka.build(jars, List.of(), parent)).mayPlantDefects())
                 .isTrue();
+    }
+
+    /** {@link MutantsIT} then shows that the damage of such a mutant does not pass as the bug. */
+    @Test
+    void everyRecognizedBugHasAMutantOfItsMethod() {
+        assertThat(Mutant.all().stream().flatMap(mutant -> mutant.beside().stream()))
+                .hasSameElementsAs(
+                        Recognizers.bugs().stream().map(KnownBug::ticket).toList());
     }
 
     @Test

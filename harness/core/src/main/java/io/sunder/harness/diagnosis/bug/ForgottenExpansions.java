@@ -101,8 +101,10 @@ final class ForgottenExpansions {
         resetsOf(state.partition()).forEach(reset -> reset.onState(state.partitionEpoch(), state.isr()));
         String partition = historyName.apply(state.partition());
         replicas.changes(partition, AppliedState.class).stream()
-                .filter(applied ->
-                        applied.broker() == state.leader() && applied.partitionEpoch() == state.partitionEpoch())
+                .filter(applied -> applied.broker() == state.leader())
+                // Kafka ignores a record that is older than the leader's state. To apply one is another bug.
+                .takeWhile(applied -> applied.partitionEpoch() <= state.partitionEpoch())
+                .filter(applied -> applied.partitionEpoch() == state.partitionEpoch())
                 .dropWhile(applied -> !applied.fromResponse())
                 .filter(again -> !again.fromResponse())
                 .forEach(again -> resets.computeIfAbsent(partition, unused -> new ArrayList<>())

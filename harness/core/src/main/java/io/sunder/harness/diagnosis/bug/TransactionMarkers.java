@@ -25,7 +25,7 @@ final class TransactionMarkers {
         /** Returns whether its transaction has no marker in the partition, which had no leader while that transaction ended, before a violation. */
         boolean lacksMarkerAfterOutage(Violation violation) {
             return next().map(later -> !later.isMarker() || markers.isOfLaterEpoch(later, batch))
-                            .orElseGet(() -> markers.log.isCompleteAfter(batch))
+                            .orElseGet(() -> markers.log.isCompleteAfter(batch) && markers.isOrphaned(batch))
                     && markers.wasWithoutLeader(transaction, next(), violation.lastEvent());
         }
 
@@ -97,6 +97,12 @@ final class TransactionMarkers {
         return marker.producerEpoch() > next
                 || (marker.producerEpoch() == next
                         && run.search(EndTxnRequests.class, EndTxnRequests::in).contain(batch.producer(), next));
+    }
+
+    /** Returns whether the coordinator has completed the batch's open transaction, and is not merely stuck in it. */
+    private boolean isOrphaned(DumpedBatch batch) {
+        return run.history().progress().stableOffsets().orphans(partition.index().name()).stream()
+                .anyMatch(orphan -> orphan.transaction().producerId() == batch.producer());
     }
 
     private boolean hasLateRequest(DumpedBatch marker, int transaction) {

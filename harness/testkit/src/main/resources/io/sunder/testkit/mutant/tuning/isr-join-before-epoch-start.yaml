@@ -9,7 +9,7 @@ properties: {broker.session.timeout.ms: 900, broker.heartbeat.interval.ms: 100,
 workload: {name: log, producers: 2, in-flight: 64, consumers: 0, rate: 50}
 time-limit: 8s
 min-acknowledged: 20
-seed: 1
+seed: 2
 faults:
   - {at: 1s, stall: 3-to-1, for: 6s}
   - {at: 2500ms, drop: {link: 2-to-1, api: Fetch, message: response, count: all}, for: 3s}

@@ -127,6 +127,7 @@ mutants:
     area: log
     about: A new leader caches the start of its epoch only with its first record.
     reverts: KAFKA-7415
+    beside: kafka-missed-epoch
     breaks: [durability, end-offsets]
     in: kafka.cluster.Partition.makeLeader
     at: UnifiedLog.assignEpochStartOffset
@@ -159,6 +160,7 @@ mutants:
   - name: sequence-gap-accepted
     area: producer state
     about: A leader accepts a batch whose sequence number is not the next one.
+    beside: KAFKA-15591
     breaks: [idempotence]
     in: org.apache.kafka.storage.internals.log.ProducerAppendInfo.checkSequence
     at: ProducerAppendInfo.inSequence
@@ -240,4 +242,16 @@ mutants:
     at: FetchResponseData$EpochEndOffset.epoch
     use: 1
     of: 2
+    jump: true
+
+  - name: stale-metadata-applied
+    area: replication
+    about: A leader applies a metadata record whose partition epoch is older than that of its ISR.
+    reverts: KAFKA-13790
+    beside: kafka-forgotten-expansion
+    breaks: [durability, end-offsets]
+    in: kafka.cluster.Partition.makeLeader
+    at: PartitionRegistration.partitionEpoch
+    use: 1
+    of: 3
     jump: true
