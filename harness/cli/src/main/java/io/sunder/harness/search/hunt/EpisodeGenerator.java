@@ -62,6 +62,8 @@ final class EpisodeGenerator implements Episodes {
     /** Virtual time does not depend on the machine, so this limit only has to exceed the timeouts of the nodes. */
     private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(15);
 
+    private static final Duration RECOVERY_WITH_LONG_TIMEOUTS = Duration.ofSeconds(75);
+
     /**
      * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known leader
      * (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must occur
@@ -80,7 +82,7 @@ final class EpisodeGenerator implements Episodes {
 
     private final HuntSettings settings;
     private final FeatureSampler sampler;
-    private final Limits limits;
+
     private final List<FaultTemplate> builtIn = new ArrayList<>(FaultTemplates.ALL);
     private final List<CustomFault> customFaults;
 
@@ -93,10 +95,7 @@ final class EpisodeGenerator implements Episodes {
             builtIn.addAll(FaultTemplates.SIMULATED);
         }
         builtIn.removeIf(template -> settings.features().excluded().contains(template.name()));
-        // A simulation follows only its scenario. On processes, the executor ends the episode.
-        limits = settings.runtime().runsInWorker()
-                ? limits(SIMULATED_RECOVERY).endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
-                : limits(RECOVERY);
+
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
         RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
         FeatureSet features = firstComplete(() -> sampler.draw(draws));
@@ -107,6 +106,15 @@ final class EpisodeGenerator implements Episodes {
         for (CustomFault fault : customFaults) {
             fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
         }
+    }
+
+    /** A simulation follows only its scenario. On processes, the executor ends the episode. */
+    private Limits limits(FeatureSet features) {
+        boolean slow = sampler.properties(features).contains(Precondition.LONG_TIMEOUTS);
+        return settings.runtime().runsInWorker()
+                ? limits(slow ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY)
+                        .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
+                : limits(RECOVERY);
     }
 
     private static Limits limits(Duration recovery) {
@@ -158,13 +166,13 @@ final class EpisodeGenerator implements Episodes {
     }
 
     /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
-    private FeatureSet drawFeatures(int episode, RandomDraws draws) {
+    private FeatureSet drawFeatures(long huntSeed, int episode, RandomDraws draws) {
         if (!settings.runtime().reusesClusters()) {
             return firstComplete(() -> sampler.draw(draws));
         }
         int shards = settings.shard().map(WorkShard::count).orElse(1);
         int block = (episode - 1) / (ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER * settings.jobs() * shards);
-        RandomDraws ofBlock = new RandomDraws(Clock.system().random(settings.seed(), -1 - block));
+        RandomDraws ofBlock = new RandomDraws(Clock.system().random(huntSeed, -1 - block));
         FeatureSet first = firstComplete(() -> sampler.draw(ofBlock));
         return firstComplete(() -> sampler.drawOnClusterOf(first, draws));
     }
@@ -193,7 +201,16 @@ final class EpisodeGenerator implements Episodes {
     /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
     @Override
     public EpisodePlan draw(int episode, RandomDraws draws) {
-        return Stream.generate(() -> drawCandidate(episode, draws))
+        return draw(settings.seed(), episode, draws);
+    }
+
+    @Override
+    public EpisodePlan plan(long huntSeed, int episode) {
+        return draw(huntSeed, episode, Episodes.draws(huntSeed, episode));
+    }
+
+    private EpisodePlan draw(long huntSeed, int episode, RandomDraws draws) {
+        return Stream.generate(() -> drawCandidate(huntSeed, episode, draws))
                 .limit(MAX_PLAN_DRAWS)
                 .filter(this::hasRequiredTemplates)
                 .findFirst()
@@ -208,8 +225,8 @@ final class EpisodeGenerator implements Episodes {
         return names.containsAll(settings.features().required());
     }
 
-    private EpisodePlan drawCandidate(int episode, RandomDraws draws) {
-        FeatureSet features = drawFeatures(episode, draws);
+    private EpisodePlan drawCandidate(long huntSeed, int episode, RandomDraws draws) {
+        FeatureSet features = drawFeatures(huntSeed, episode, draws);
         // Some plans take twice as long, so that a fault can hit a node that was restarted. A group or a transaction
         // takes fewer steps per second than replication, at a lower cost.
         boolean coordinated = sampler.properties(features).contains(Precondition.COORDINATED);
@@ -327,7 +344,7 @@ final class EpisodeGenerator implements Episodes {
                         .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
                         .toList(),
                 episode.workload(),
-                limits,
+                limits(plan.features()),
                 seed,
                 Claim.NONE,
                 faults,

@@ -54,6 +54,8 @@ public enum Precondition {
     /** A follower leaves the ISR after 400 ms without progress. */
     SHORT_REPLICA_LAG,
 
+    /** The timeouts of the brokers may outlast the faults. */
+    LONG_TIMEOUTS,
     /** A member leaves its group if it does not poll for 700 ms. */
     SHORT_POLL_INTERVAL,
 

@@ -13,17 +13,23 @@ import java.time.Duration;
 import java.util.List;
 
 /** The faults of a simulated hunt that slow one kind of Kafka's threads, so that the others overtake it. */
-final class ThreadTemplates {
+public final class ThreadTemplates {
     private static final String METADATA = "*metadata-loader*";
     private static final String REQUESTS = "*request-handler*";
     private static final String FETCHERS = "ReplicaFetcherThread*";
     private static final String NETWORK = "*network-thread*";
     private static final String SCHEDULERS = "*scheduler*";
+    private static final String CHANNELS = "*channel-manager*";
+    private static final String TXN_LOADER = "transaction-log-manager*";
 
     /** The event processors of the group coordinator, and {@code group-metadata-manager} before Kafka 4.0. */
     private static final String GROUP_COORDINATOR = "group-*";
 
     private static final String COORDINATOR_CLASSES = "*.coordinator.*";
+
+    /** The patterns of the thread names that these faults rely on. */
+    public static final List<String> THREADS =
+            List.of(METADATA, REQUESTS, FETCHERS, NETWORK, SCHEDULERS, CHANNELS, TXN_LOADER, GROUP_COORDINATOR);
 
     static final List<FaultTemplate> SIMULATED = List.of(
             FaultTemplate.hunt("slow-thread", 10, ANY, ThreadTemplates::slowAnywhere),
@@ -40,8 +46,7 @@ final class ThreadTemplates {
     private ThreadTemplates() {}
 
     private static Fault slowAnywhere(FaultDraw d) {
-        String threads =
-                d.oneOf(METADATA, METADATA, REQUESTS, FETCHERS, NETWORK, NETWORK, SCHEDULERS, "*channel-manager*");
+        String threads = d.oneOf(METADATA, METADATA, REQUESTS, FETCHERS, NETWORK, NETWORK, SCHEDULERS, CHANNELS);
         return new PreemptFault(d.broker, d.oneOf(3, 10, 30), Duration.ofMillis(d.oneOf(50, 200, 800)), threads, "*");
     }
 
@@ -52,7 +57,7 @@ final class ThreadTemplates {
 
     /** Holds the thread with which a new coordinator reads its partition, so that the log changes meanwhile. */
     static Fault slowLoader(FaultDraw d, Selector broker, String partition) {
-        String threads = partition.equals(EventTemplates.TXN_STATE) ? "transaction-log-manager*" : SCHEDULERS;
+        String threads = partition.equals(EventTemplates.TXN_STATE) ? TXN_LOADER : SCHEDULERS;
         return new PreemptFault(broker, d.oneOf(50, 100), Duration.ofMillis(400), threads, COORDINATOR_CLASSES);
     }
 

@@ -50,6 +50,7 @@ public final class EpisodeBuilder {
             "socket.connection.setup.timeout.max.ms",
             "1000");
 
+    private static final List<String> RACKS = List.of("a", "b", "c");
     private static final int RECORDS_PER_SECOND_AND_PARTITION = 10;
     private static final int SECOND_TOPIC_PARTITIONS = 4;
 
@@ -63,6 +64,8 @@ public final class EpisodeBuilder {
     /** The replication factor of the second topic; 0 if there is none. */
     private int secondTopicReplicas;
 
+    private boolean twoBrokersPerRack;
+
     EpisodeBuilder(String topic) {
         this.topic = topic;
     }
@@ -72,12 +75,19 @@ public final class EpisodeBuilder {
         return cluster;
     }
 
-    /** Returns the topic. Its partitions have their replicas on the brokers 1 to 3, in every order. */
+    /** Returns the topic. Its first partitions have their replicas on the brokers 1 to 3, in every order. */
     public TopicSpec topic() {
-        List<List<Integer>> replicas = IntStream.range(0, partitions)
-                .mapToObj(partition -> FaultDraw.BROKER_ORDERS.get(partition % FaultDraw.BROKER_ORDERS.size()))
-                .toList();
+        List<List<Integer>> replicas =
+                IntStream.range(0, partitions).mapToObj(this::replicas).toList();
         return new TopicSpec(topic, partitions, 3, replicas, topicConfig);
+    }
+
+    /** Faults are aimed at the first partitions by their brokers. In each later round, one replica is on its rack's other broker. */
+    private List<Integer> replicas(int partition) {
+        int round = partition / FaultDraw.BROKER_ORDERS.size();
+        return FaultDraw.BROKER_ORDERS.get(partition % FaultDraw.BROKER_ORDERS.size()).stream()
+                .map(broker -> twoBrokersPerRack && broker == round ? broker + RACKS.size() : broker)
+                .toList();
     }
 
     /** Returns the topic, followed by the second one if there is one. Faults are aimed at the first. */
@@ -119,6 +129,13 @@ public final class EpisodeBuilder {
     /** Adds a topic with the same settings. Transactions write their output to it, and other workloads use both alike. */
     EpisodeBuilder addSecondTopic(int replicationFactor) {
         secondTopicReplicas = replicationFactor;
+        return this;
+    }
+
+    EpisodeBuilder addSecondBrokerToEachRack() {
+        twoBrokersPerRack = true;
+        cluster = cluster.withBrokers(2 * RACKS.size());
+        RACKS.forEach(rack -> nodeProperty("broker.rack@" + (RACKS.size() + 1 + RACKS.indexOf(rack)), rack));
         return this;
     }
 

@@ -28,6 +28,8 @@ public record FeatureChoice(Set<String> required, Set<String> excluded) {
     private static final List<String> WITH_KNOWN_BUGS = List.of(
             // kafka-duplicate-log-dirs, kafka-leftover-future-log, kafka-stale-future-log
             "log-dirs",
+            // kafka-isr-before-registration
+            "long-timeouts",
             // KAFKA-17249
             "tiered-storage",
             // KAFKA-17754, KAFKA-19446

@@ -26,7 +26,8 @@ public final class Features {
                     AgedStateFeatures.ALL, //
                     GroupFeatures.ALL, //
                     ClientUsageFeatures.ALL, //
-                    ConsumerFeatures.ALL)
+                    ConsumerFeatures.ALL, //
+                    ProductionFeatures.ALL)
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Feature::scope))
             .toList();
@@ -39,5 +40,15 @@ public final class Features {
                 && target.expectedVersion()
                         .map(actual -> new ComparableVersion(actual).compareTo(new ComparableVersion(version)) >= 0)
                         .orElse(true);
+    }
+
+    /** Returns the features that the default release of Kafka has, and a target lacks. */
+    public static List<String> ruledOutBy(Target target) {
+        Target kafka = new ApacheKafka.Release(ApacheKafka.DEFAULT_VERSION);
+        return ALL.stream()
+                .filter(feature ->
+                        feature.supported().test(kafka) && !feature.supported().test(target))
+                .map(Feature::name)
+                .toList();
     }
 }
