@@ -96,4 +96,18 @@ public record LogPatterns(
             Pattern.compile("(?!)"),
             List.of(Pattern.compile("\\bFATAL\\b")),
             Pattern.compile("\\b(?:WARN|WARNING|ERROR)\\b"));
+
+    /** Returns the patterns of Kafka's messages that a check or a recognizer reads. */
+    public static List<Pattern> evidence() {
+        return List.of(
+                KAFKA.role,
+                KAFKA.truncation,
+                PROMOTION,
+                BEGUN_MOVE,
+                COMPLETED_MOVE,
+                FAILED_RECOVERY,
+                UNLOADED_COORDINATOR,
+                ALTERED_ISR,
+                LEADER_UPDATE);
+    }
 }

@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
@@ -25,7 +27,7 @@ import org.jacoco.core.runtime.OfflineInstrumentationAccessGenerator;
 import org.jacoco.core.runtime.WildcardMatcher;
 
 /**
- * A cached jar with a target's replication classes, instrumented offline by JaCoCo, and the JaCoCo agent. It precedes
+ * A cached jar with a target's server classes, instrumented offline by JaCoCo, and the JaCoCo agent. It precedes
  * the target's jars on the class path. With {@code -javaagent}, every node start would repeat the instrumentation and
  * could not use the {@link ClassDataArchive}.
  */
@@ -41,15 +43,20 @@ public final class InstrumentedJar {
 
     private InstrumentedJar() {}
 
-    /** Returns a test of whether a path within a jar is one of the {@link JvmTarget#replicationClasses}. */
+    /** Returns a test of whether a path within a jar is one of the {@link JvmTarget#serverClasses}. */
     public static Predicate<String> selection(JvmTarget target) {
-        WildcardMatcher matcher = new WildcardMatcher(String.join(":", target.replicationClasses()));
-        return path -> path.endsWith(".class") && matcher.matches(path.replace('/', '.'));
+        Map<Boolean, String> patterns = target.serverClasses().stream()
+                .collect(Collectors.partitioningBy(pattern -> pattern.startsWith("!"), Collectors.joining(":")));
+        WildcardMatcher included = new WildcardMatcher(patterns.get(false));
+        WildcardMatcher excluded =
+                new WildcardMatcher(Objects.requireNonNull(patterns.get(true)).replace("!", ""));
+        return path -> path.endsWith(".class")
+                && included.matches(path.replace('/', '.'))
+                && !excluded.matches(path.replace('/', '.'));
     }
 
-    /** Returns the uninstrumented {@link JvmTarget#replicationClasses} of a class path, by path within the jar. */
-    public static Map<String, byte[]> originals(JvmTarget target, List<Path> jars) throws IOException {
-        Predicate<String> selected = selection(target);
+    /** Returns the class files of a class path whose paths within their jars pass a test, by those paths. */
+    public static Map<String, byte[]> classes(List<Path> jars, Predicate<String> selected) throws IOException {
         Map<String, byte[]> classes = new TreeMap<>();
         for (Path jar : jars) {
             try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -69,11 +76,11 @@ public final class InstrumentedJar {
         Path jar = cacheDirectory.resolve("instrumented-%s-%x.jar"
                 .formatted(
                         ClassDataArchive.fingerprint(jars),
-                        List.of(JaCoCo.VERSION, target.replicationClasses()).hashCode()));
+                        List.of(JaCoCo.VERSION, target.serverClasses()).hashCode()));
         if (!Files.exists(jar)) {
             ClusterException.wrapIo(
                     "the classes of " + target + " cannot be instrumented for coverage in " + cacheDirectory,
-                    () -> AtomicFile.write(jar, content(originals(target, jars))));
+                    () -> AtomicFile.write(jar, content(classes(jars, selection(target)))));
         }
         return jar;
     }

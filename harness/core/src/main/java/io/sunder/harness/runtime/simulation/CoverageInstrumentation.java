@@ -12,7 +12,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Adds {@link CoverageProbes} to a target's replication classes. Every simulation has them, whether or not it reports
+ * Adds {@link CoverageProbes} to a target's server classes. Every simulation has them, whether or not it reports
  * its coverage, so that a hunt and a replay of its episode run the same code.
  */
 final class CoverageInstrumentation implements Instrumentation {
@@ -29,7 +29,7 @@ final class CoverageInstrumentation implements Instrumentation {
 
     @Override
     public String key() {
-        return JaCoCo.VERSION + target.replicationClasses();
+        return JaCoCo.VERSION + target.serverClasses();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.sunder.harness.search.hunt;
+package io.sunder.harness.search.hunt.coverage;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Target;
@@ -8,6 +8,7 @@ import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.StateFile;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.runtime.process.InstrumentedJar;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.IoReason;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -37,57 +38,81 @@ import org.jacoco.report.InputStreamSourceFileLocator;
 import org.jacoco.report.html.HTMLFormatter;
 import org.jspecify.annotations.Nullable;
 
-/** The branch coverage of a target's replication code; see {@link InstrumentedJar#OPTION}. Thread-safe. */
-final class Coverage {
+/** The coverage of a target's server; see {@link InstrumentedJar#OPTION}. Thread-safe. */
+public final class Coverage {
     private static final String FILE = "coverage.exec";
 
     private final JvmTarget target;
     private final Path hunt;
     private final ExecutionDataStore all = new ExecutionDataStore();
+    private Optional<ChangedLines> changes;
 
     private Coverage(JvmTarget target, Path hunt) {
         this.target = target;
         this.hunt = hunt;
         load(hunt.resolve(FILE), all);
+        this.changes = ChangedLines.read(hunt);
     }
 
     /**
      * Returns the coverage saved in a hunt's directory, or empty if the target does not run on a JVM. Data from other
      * builds of a class is ignored.
      */
-    static Optional<Coverage> of(String target, Path hunt) {
+    public static Optional<Coverage> of(String target, Path hunt) {
         return Target.parse(target).jvm().map(jvm -> new Coverage(jvm, hunt));
     }
 
     /** Replaces the coverage in a directory with that of the given shards. Returns whether there is any. */
-    static boolean merge(Path hunt, List<Path> shards) {
+    public static boolean merge(Path hunt, List<Path> shards) {
         ExecutionDataStore merged = new ExecutionDataStore();
         shards.forEach(shard -> load(shard.resolve(FILE), merged));
         save(merged, hunt);
+        shards.stream()
+                .flatMap(shard -> ChangedLines.read(shard).stream())
+                .reduce(ChangedLines::plus)
+                .ifPresent(all -> all.write(hunt));
         return !merged.getContents().isEmpty();
     }
 
+    /** Starts to count the episodes that run each line in which the target differs from a reference, unless that has begun. */
+    public synchronized void trackChangesSince(Target reference, ClusterProgress progress) {
+        if (changes.isEmpty() && reference.jvm().isPresent()) {
+            List<Path> before = reference.jvm().get().jars(CacheDirectory.find(progress), progress);
+            changes = Optional.of(RunException.wrapIo(
+                    "the builds cannot be compared",
+                    () -> ChangedLines.between(before, jars(progress), InstrumentedJar.selection(target))));
+        }
+    }
+
     /**
-     * Consumes the files that were written to a directory or its direct subdirectories since the last call. Returns
-     * whether they cover new code.
+     * Consumes the files that an episode has written to a directory or its direct subdirectories, and saves the result.
+     * Returns whether they cover new code.
      */
-    synchronized boolean collect(Path directory) {
-        long before = probes();
+    public synchronized boolean collect(Path directory, Scenario episode) {
+        ExecutionDataStore own = new ExecutionDataStore();
         try (DirectoryStream<Path> nodes = Files.newDirectoryStream(directory, Files::isDirectory)) {
-            consume(directory);
+            consume(directory, own);
             for (Path node : nodes) {
-                consume(node);
+                consume(node, own);
             }
         } catch (IOException e) {
             throw new RunException("the coverage in " + directory + " cannot be read: " + IoReason.of(e), e);
         }
-        return probes() > before;
+        changes = changes.map(lines -> lines.plus(episode, own));
+        changes.ifPresent(lines -> lines.write(hunt));
+        long before = probes();
+        own.accept(all);
+        boolean grown = probes() > before;
+        if (grown) {
+            save(all, hunt);
+        }
+        return grown;
     }
 
-    private void consume(Path directory) throws IOException {
+    private static void consume(Path directory, ExecutionDataStore into) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "coverage-*.exec")) {
             for (Path file : files) {
-                load(file, all);
+                load(file, into);
                 Files.delete(file);
             }
         }
@@ -112,12 +137,8 @@ final class Coverage {
                 .sum();
     }
 
-    synchronized boolean isEmpty() {
+    public synchronized boolean isEmpty() {
         return all.getContents().isEmpty();
-    }
-
-    synchronized void save() {
-        save(all, hunt);
     }
 
     private static void save(ExecutionDataStore data, Path hunt) {
@@ -129,7 +150,7 @@ final class Coverage {
     }
 
     /** Writes JaCoCo's report, with source lines if the sources are available. Returns a summary of the totals. */
-    synchronized String report(Path directory, ClusterProgress progress) throws IOException {
+    public synchronized String report(Path directory, ClusterProgress progress) throws IOException {
         IBundleCoverage bundle = analyze(progress);
         List<URL> sources = new ArrayList<>();
         for (Path source : target.sources(progress)) {
@@ -148,18 +169,28 @@ final class Coverage {
         }
         ICounter branches = bundle.getBranchCounter();
         return branches.getCoveredCount() + " of " + branches.getTotalCount()
-                + " branches of the replication code reached; "
+                + " branches of the server reached; "
                 + bundle.getLineCounter().getMissedCount() + " lines never ran";
     }
 
     private IBundleCoverage analyze(ClusterProgress progress) throws IOException {
         CoverageBuilder builder = new CoverageBuilder();
         Analyzer analyzer = new Analyzer(all, builder);
-        List<Path> jars = target.jars(CacheDirectory.find(progress), progress);
-        for (Map.Entry<String, byte[]> original :
-                InstrumentedJar.originals(target, jars).entrySet()) {
+
+        for (Map.Entry<String, byte[]> original : InstrumentedJar.classes(
+                        jars(progress), InstrumentedJar.selection(target))
+                .entrySet()) {
             analyzer.analyzeClass(original.getValue(), original.getKey());
         }
-        return builder.getBundle("Replication code of " + target);
+        return builder.getBundle("Server of " + target);
+    }
+
+    /** Writes the report on the changed lines, and returns its summary; empty if there is no reference. */
+    public synchronized List<String> reportChanges(ClusterProgress progress) throws IOException {
+        return changes.isPresent() ? new ChangeReport(changes.get(), jars(progress)).write(hunt) : List.of();
+    }
+
+    private List<Path> jars(ClusterProgress progress) {
+        return target.jars(CacheDirectory.find(progress), progress);
     }
 }
