@@ -26,6 +26,7 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
       SHARDS: 10
+      SUNDER_REFERENCE_CACHE: .sunder/references
     steps:
       - uses: actions/checkout@v5
       - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
@@ -40,6 +41,11 @@ jobs:
       # Brokers of a target file need user namespaces, which Ubuntu 24.04 forbids by default. Only a disposable runner is changed.
       - if: runner.environment == 'github-hosted'
         run: unshare -rm true || sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || echo "::warning::User namespaces are not available"
+      - uses: actions/cache@v5
+        with:
+          path: .sunder/references
+          key: sunder-references/${{ matrix.work }}/${{ matrix.shard }}/${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: sunder-references/${{ matrix.work }}/${{ matrix.shard }}/
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
       - if: matrix.work == 'hunt'
@@ -78,7 +84,8 @@ jobs:
         with: {distribution: temurin, java-version: 17, cache: maven}
       - uses: actions/download-artifact@v7
         with: {pattern: "${{ matrix.work }}-shard-*", path: shards, merge-multiple: true}
-      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE"
+      # An undecided comparison with the reference is only a warning. The next night continues it.
+      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE" || grep -qx undecided merged/outcome.txt
       - uses: actions/upload-artifact@v6
         if: always()
         with: {name: "${{ matrix.work }}", path: merged, overwrite: true}

@@ -30,10 +30,14 @@ variables:
     # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
-    - '"$SUNDER_FOLDER/docs/ci/nightly" "$SUNDER_COMMAND" ${SUNDER_ARGUMENTS:-} || exit $?'
-  # An unknown verdict is a warning. An unexpected verdict or an error fails the job.
+    - |
+      code=0
+      "$SUNDER_FOLDER/docs/ci/nightly" "$SUNDER_COMMAND" ${SUNDER_ARGUMENTS:-} || code=$?
+      if [ "$code" = 2 ] && grep -qsx undecided sunder-results/*/outcome.txt; then code=3; fi
+      exit "$code"
+  # An undecided comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
   allow_failure:
-    exit_codes: [2]
+    exit_codes: [3]
   cache:
     key: $CI_JOB_NAME_SLUG
     # Sunder is built again only if SUNDER_REF has changed.

@@ -34,6 +34,11 @@ sunder-shard:
   parallel: 10
   # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
   timeout: 3h
+  variables:
+    SUNDER_REFERENCE_CACHE: .sunder/references
+  cache:
+    - {key: sunder-maven, paths: [.sunder/.m2]}
+    - {key: "sunder-references-$CI_NODE_INDEX", paths: [.sunder/references]}
   script:
     # The seed is the pipeline's number, because shards that start around midnight could see different dates.
     # Exit codes 1 and 2 are reported by the merge job.
@@ -51,10 +56,14 @@ sunder-merge:
       when: always
   needs: [sunder-shard]
   script:
-    - '"$SUNDER_FOLDER/sunder" merge shards/* --folder merged --baseline "$SUNDER_BASELINE" || exit $?'
-  # An unknown verdict is a warning. A new finding or an error fails the job.
+    - |
+      code=0
+      "$SUNDER_FOLDER/sunder" merge shards/* --folder merged --baseline "$SUNDER_BASELINE" || code=$?
+      if [ "$code" = 2 ] && grep -qsx undecided merged/outcome.txt; then code=3; fi
+      exit "$code"
+  # An undecided comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
   allow_failure:
-    exit_codes: [2]
+    exit_codes: [3]
   artifacts:
     when: always
     paths: [merged]

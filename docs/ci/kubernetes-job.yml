@@ -43,6 +43,8 @@ spec:
           env:
             - name: SHARDS
               value: "10"
+            - name: SUNDER_REFERENCE_CACHE
+              value: /results/references
             # Without --jobs, the hunt would count all cores of the node.
             # For your own build, replace '--without known-bugs' with: --target kafka-home:DIR --reference kafka:4.4.0
             - name: WORK # or: campaign quickstart leader-restart --seeds 1..100

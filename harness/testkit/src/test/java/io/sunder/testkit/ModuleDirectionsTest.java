@@ -51,8 +51,10 @@ class ModuleDirectionsTest {
             shrink: trial
             crash: trial
             summary: trial
-            campaign: trial summary
-            hunt: trial shrink summary campaign
+            reference: trial
+            assess: trial summary
+            campaign: trial summary reference
+            hunt: trial shrink summary reference campaign
             """;
 
     @Test

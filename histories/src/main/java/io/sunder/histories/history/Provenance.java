@@ -75,6 +75,12 @@ public record Provenance(
         }
     }
 
+    /** Returns a copy with another broker. */
+    public Provenance withBroker(Software other) {
+        return new Provenance(
+                sunder, about, other, upgrades, client, builtInClient, defects, claims, settings, simulated, warnings);
+    }
+
     /** Returns one line with the programs and their versions, the planted defects and the claims. */
     public String describe() {
         return String.join("; ", parts());

@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
             "  sunder campaign my-scenarios/ --seeds 1..50 --folder tonight --compare nightly",
             "",
             "A run counts as expected if it has the verdict that its scenario expects, apart from known findings.",
-            "Exit code: 1 if a verdict was not expected, else 255 after harness errors, else 2 if a verdict is unknown",
-            "or cases were not run, else 0."
+            "Exit code: 1 if a verdict was not expected, else 255 after harness errors, else 2 if a verdict is unknown,",
+            "cases were not run, or a comparison with the reference is undecided, else 0."
         })
 final class CampaignCommand implements Callable<Integer> {
     @Spec

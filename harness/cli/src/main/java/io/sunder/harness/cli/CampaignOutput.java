@@ -13,6 +13,7 @@ import io.sunder.harness.search.summary.CampaignHtml;
 import io.sunder.harness.search.summary.CampaignOutcome;
 import io.sunder.harness.search.summary.CampaignReport;
 import io.sunder.harness.search.summary.GitHubNotes;
+import io.sunder.harness.search.trial.FindingAttribution;
 import io.sunder.harness.search.trial.TimeBudget;
 import io.sunder.harness.search.trial.Trial;
 import io.sunder.harness.search.trial.TrialKey;
@@ -92,6 +93,17 @@ final class CampaignOutput implements TrialListener {
     }
 
     @Override
+    public void compared(TrialResult result) {
+        console.print(colour(result.category())
+                .of("compared   " + result.key() + ": " + result.findings().describeComparison()));
+    }
+
+    @Override
+    public void comparing(String state) {
+        console.progress("comparing " + state);
+    }
+
+    @Override
     public void tick() {
         List<ScreenLine> lines = new ArrayList<>();
         lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " cases, "
@@ -141,8 +153,10 @@ final class CampaignOutput implements TrialListener {
 
     /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
     private static TerminalSummary summary(Path directory, CampaignReport report) {
-        TerminalSummary summary = ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
-                .amberIf(report.damage().isPresent());
+        TerminalSummary summary = report.outcome() == CampaignOutcome.UNDECIDED
+                ? new TerminalSummary(Colour.YELLOW, "UNDECIDED", report.headline())
+                : ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
+                        .amberIf(report.damage().isPresent());
         List<TrialResult> unexpected = report.unexpected();
         List<String> reasons = unexpected.stream()
                 .map(result -> result.key() + ": "
@@ -170,6 +184,15 @@ final class CampaignOutput implements TrialListener {
         if (!tickets.isEmpty()) {
             summary.add(Rank.IMPORTANT, "baseline", "matches " + tickets);
         }
+        List<String> inherited = report.results().stream()
+                .flatMap(result -> result.findings().attributions().stream())
+                .filter(found -> found.kind() == FindingAttribution.Kind.PRE_EXISTING)
+                .map(FindingAttribution::cause)
+                .distinct()
+                .toList();
+        if (!inherited.isEmpty()) {
+            summary.add(Rank.IMPORTANT, "reference", "also has " + String.join("; ", inherited));
+        }
         summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
         summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
         unexpected.stream()
@@ -194,7 +217,7 @@ final class CampaignOutput implements TrialListener {
         return switch (outcome) {
             case PASSED -> ExitCode.VALID;
             case FAILED -> ExitCode.INVALID;
-            case UNKNOWN -> ExitCode.UNKNOWN;
+            case UNDECIDED, UNKNOWN -> ExitCode.UNKNOWN;
             case ERROR -> ExitCode.HARNESS;
         };
     }

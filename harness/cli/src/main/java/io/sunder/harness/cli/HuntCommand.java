@@ -58,8 +58,8 @@ import picocli.CommandLine.Parameters;
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",
             "",
-            "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt",
-            "was stopped, or fewer than half of the episodes reached a verdict, else 0."
+            "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt was",
+            "stopped, fewer than half of the episodes reached a verdict, or a comparison with the reference is undecided, else 0."
         })
 final class HuntCommand implements Callable<Integer> {
     /** In this time, a worker with the optimizing compiler has made up for its slower start. */

@@ -57,7 +57,7 @@ class FalseGreensTest {
     private void hunted(int episodes, int vacuous, String findings) throws IOException {
         sunder(HUNT).expect(ExitCode.UNKNOWN);
         write("h/hunt.json", """
-                {"episodes":%d,"seconds":60,"lastNewSeconds":1,"vacuous":%d,"findings":{%s}}
+                {"episodes":%d,"seconds":60,"lastNewSeconds":1,"vacuous":%d,"findings":{%s},"untested":[]}
                 """.formatted(episodes, vacuous, findings));
     }
 
@@ -223,6 +223,6 @@ class FalseGreensTest {
         Invocation quiet = campaign("--target target-broker --seeds 1..2 --quiet");
 
         quiet.expect(ExitCode.UNKNOWN, "1 of 2 cases not run");
-        assertThat(quiet.output()).startsWith("UNKNOWN  1 run: 1 as expected\n");
+        assertThat(quiet.output()).startsWith("UNKNOWN  not all cases have run; 1 run: 1 as expected\n");
     }
 }

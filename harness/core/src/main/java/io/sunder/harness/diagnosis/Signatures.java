@@ -22,6 +22,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,9 @@ import java.util.stream.Stream;
 public final class Signatures {
     private final CheckedHistory checked;
     private final ViolatedRun run;
-    private final Map<Signature, ViolationGroup> groups = new LinkedHashMap<>();
+    private final Map<Key, Map<String, Long>> counts = new LinkedHashMap<>();
+
+    private record Key(Signature signature, boolean claimed) {}
 
     private Signatures(CheckedHistory checked, Optional<Path> directory) {
         this.checked = checked;
@@ -54,14 +57,21 @@ public final class Signatures {
         checked.verdict().violations().stream()
                 .sorted(Comparator.comparing(found -> found.kind().isInvariant()))
                 .forEach(signatures::add);
-        return List.copyOf(signatures.groups.values());
+        return signatures.counts.entrySet().stream()
+                .map(group -> new ViolationGroup(
+                        group.getKey().signature, group.getKey().claimed, group.getValue(), Optional.empty()))
+                .toList();
     }
 
     private void add(Findings found) {
         if (found.kind().isInvariant()) {
             found.examples()
-                    .forEach(example ->
-                            add(signature(Violation.ofInvariant(found.kind(), example)), 1, example.partition()));
+                    .forEach(example -> add(
+                            new Key(
+                                    signature(Violation.ofInvariant(found.kind(), example)),
+                                    example.clause().isPresent()),
+                            1,
+                            example.partition()));
         } else if (found.kind().concernsApplication()) {
             addOfApplication(found);
         } else {
@@ -81,7 +91,9 @@ public final class Signatures {
                     : Circumstances.of(Violation.unlocated(found.kind(), example.partition()), run);
             cause.ifPresent(facts::add);
             add(
-                    new Signature(found.kind(), facts, Optional.empty(), List.of(), application),
+                    new Key(
+                            new Signature(found.kind(), facts, Optional.empty(), List.of(), application),
+                            example.clause().isPresent()),
                     found.extents().get(i).count(),
                     example.partition());
         }
@@ -97,18 +109,18 @@ public final class Signatures {
                     violations(found.kind(), name, place)
                             .map(this::signature)
                             .distinct()
-                            .forEach(signature -> add(signature, 1, name));
+                            .forEach(signature -> add(new Key(signature, place.claimed()), 1, name));
                 });
             }
         }
         // The violations of nodes and of the recovery have no place in a partition.
         for (Exit exit : exits(found, run.history())) {
             unlocated.merge(exit.name(), -1L, Long::sum);
-            add(signature(Violation.of(exit)), 1, exit.name());
+            add(new Key(signature(Violation.of(exit)), false), 1, exit.name());
         }
         unlocated.forEach((name, count) -> {
             if (count > 0) {
-                add(signature(Violation.unlocated(found.kind(), name)), count, name);
+                add(new Key(signature(Violation.unlocated(found.kind(), name)), false), count, name);
             }
         });
     }
@@ -168,10 +180,7 @@ public final class Signatures {
                 .toList();
     }
 
-    private void add(Signature signature, long count, String subject) {
-        groups.merge(
-                signature,
-                new ViolationGroup(signature, count, List.of(subject), Optional.empty()),
-                ViolationGroup::plus);
+    private void add(Key key, long count, String subject) {
+        counts.computeIfAbsent(key, unused -> new HashMap<>()).merge(subject, count, Long::sum);
     }
 }

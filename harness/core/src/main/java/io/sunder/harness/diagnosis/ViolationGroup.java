@@ -1,23 +1,41 @@
 package io.sunder.harness.diagnosis;
 
 import io.sunder.harness.diagnosis.bug.Signature;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The violations of one run that have the same signature.
+ * The violations of one run that have the same signature, and the same ruling of the contract.
  *
- * @param count the number of violations, at least 1
- * @param partitions their partitions or nodes, sorted by name
+ * @param claimed whether the settings permit them, or may do so, and only a claim forbids them
+ * @param counts their numbers by partition or node, sorted by name
  * @param ticket the ticket of the baseline entry that matches; empty if the violations are new
  */
-public record ViolationGroup(Signature signature, long count, List<String> partitions, Optional<String> ticket) {
+public record ViolationGroup(Signature signature, boolean claimed, Map<String, Long> counts, Optional<String> ticket) {
+
     private static final int MAX_LISTED_PARTITIONS = 3;
 
     public ViolationGroup {
-        partitions = partitions.stream().distinct().sorted().toList();
+        counts = Collections.unmodifiableMap(new TreeMap<>(counts));
+    }
+
+    /** Creates a group of new violations that the contract itself forbids. */
+    public ViolationGroup(Signature signature, Map<String, Long> counts) {
+        this(signature, false, counts, Optional.empty());
+    }
+
+    /** Returns the number of violations. */
+    public long count() {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns the affected partitions or nodes, sorted by name. */
+    public List<String> partitions() {
+        return List.copyOf(counts.keySet());
     }
 
     /** Returns whether a baseline entry matches. */
@@ -27,20 +45,19 @@ public record ViolationGroup(Signature signature, long count, List<String> parti
 
     /** Returns a copy with another ticket, or without one. */
     public ViolationGroup withTicket(Optional<String> newTicket) {
-        return new ViolationGroup(signature, count, partitions, newTicket);
+        return new ViolationGroup(signature, claimed, counts, newTicket);
     }
 
-    ViolationGroup plus(ViolationGroup other) {
-        List<String> both =
-                Stream.concat(partitions.stream(), other.partitions.stream()).toList();
-        return new ViolationGroup(signature, count + other.count, both, ticket);
+    /** Returns a copy with other violations of the same signature. */
+    public ViolationGroup withCounts(Map<String, Long> newCounts) {
+        return new ViolationGroup(signature, claimed, newCounts, ticket);
     }
 
     /** Returns a text such as {@code 3 duplicate in orders-0}. */
     public String describe() {
-        int omitted = partitions.size() - MAX_LISTED_PARTITIONS;
-        return count + " " + signature.anomaly().json() + " in "
-                + partitions.stream().limit(MAX_LISTED_PARTITIONS).collect(Collectors.joining(", "))
+        int omitted = counts.size() - MAX_LISTED_PARTITIONS;
+        return count() + " " + signature.anomaly().json() + " in "
+                + counts.keySet().stream().limit(MAX_LISTED_PARTITIONS).collect(Collectors.joining(", "))
                 + (omitted > 0 ? " and " + omitted + " more" : "");
     }
 }

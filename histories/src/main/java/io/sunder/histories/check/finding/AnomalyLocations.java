@@ -13,6 +13,7 @@ import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Extent.OffsetRange;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,6 +49,7 @@ public final class AnomalyLocations {
     private final LongArrayList values = new LongArrayList();
     private final LongArrayList firstEvents = new LongArrayList();
     private final LongArrayList lastEvents = new LongArrayList();
+    private final BitSet onlyClaimed = new BitSet();
 
     AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, String partition) {
         this.kind = kind;
@@ -55,7 +57,8 @@ public final class AnomalyLocations {
         this.partition = partition;
     }
 
-    void add(AnomalyEvidence evidence) {
+    void add(AnomalyEvidence evidence, boolean claimed) {
+        onlyClaimed.set(offsets.size(), claimed);
         List<Long> events = evidence.events();
         offsets.add(evidence.offset());
         lastOffsets.add(evidence.lastOffset());
@@ -88,8 +91,9 @@ public final class AnomalyLocations {
      * @param value the id of the affected value, if any
      * @param firstEvent index of the first event that proves the finding
      * @param lastEvent index of the last one
+     * @param claimed whether only a claim makes it a violation
      */
-    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent) {}
+    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent, boolean claimed) {}
 
     /** Returns the place of each finding. */
     public Stream<FindingPlace> places() {
@@ -98,7 +102,8 @@ public final class AnomalyLocations {
                         offsets.getLong(i),
                         values.getLong(i) == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(values.getLong(i)),
                         firstEvents.getLong(i),
-                        lastEvents.getLong(i)));
+                        lastEvents.getLong(i),
+                        onlyClaimed.get(i)));
     }
 
     /** Returns the election and the truncations that removed a range of offsets, by time; empty if the history records none. */

@@ -106,7 +106,7 @@ public final class Report {
         if (anomalyClass != AnomalyClass.NOTE) {
             cell.locations
                     .computeIfAbsent(partition, name -> new AnomalyLocations(key.kind, key.anomalyClass, name))
-                    .add(location.get());
+                    .add(location.get(), key.anomalyClass != anomalyClass);
         }
     }
 

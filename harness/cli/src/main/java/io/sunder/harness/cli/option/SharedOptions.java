@@ -3,7 +3,7 @@ package io.sunder.harness.cli.option;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.diagnosis.baseline.BaselineFile;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.search.trial.Reference;
+import io.sunder.harness.search.reference.Reference;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.Claim;
 import java.nio.file.Files;
@@ -88,8 +88,9 @@ public final class SharedOptions {
         @Option(
                 names = "--reference",
                 paramLabel = "BUILD",
-                description = "Run the scenario of each new finding on this target too, such as kafka:4.4.0."
-                        + " A finding that both builds have does not fail the command.")
+                description =
+                        "Run the scenario of each finding on this target too, such as kafka:4.4.0, for up to a quarter"
+                                + " of the budget. A finding that both builds have does not fail the command.")
         private Optional<String> target = Optional.empty();
 
         public Optional<Reference> read() {

@@ -6,11 +6,14 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.search.reference.ComparedJob;
+import io.sunder.harness.search.reference.Reference;
+import io.sunder.harness.search.reference.ReferenceComparison;
 import io.sunder.harness.search.summary.CampaignPlan;
 import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.search.summary.CampaignReport;
 import io.sunder.harness.search.summary.CampaignTrend;
-import io.sunder.harness.search.trial.Reference;
+import io.sunder.harness.search.trial.InternalNames;
 import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.RunStore;
 import io.sunder.harness.search.trial.TimeBudget;
@@ -92,7 +95,7 @@ public final class Campaign {
         return this;
     }
 
-    /** Sets the time after which no new run starts. */
+    /** Sets the time after which no new run starts, not even for a comparison with the reference. */
     public Campaign budget(Duration budget) {
         this.budget = budget;
         return this;
@@ -181,30 +184,56 @@ public final class Campaign {
             results.classify(baseline);
             KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
             TimeBudget time = new TimeBudget(budget);
+            ComparedJob job = new CampaignComparison(scenarios, plan, shard, baseline, results, listener);
+            Optional<ReferenceComparison> comparison =
+                    reference.map(other -> new ReferenceComparison(other, job, results, runner, time, jobs));
+            List<Trial> trials = plan.cases().stream().map(scenarios::trial).toList();
+            comparison.ifPresent(active -> resumeComparison(trials, results, active));
             runner.resume(
-                    plan.cases().stream().map(scenarios::trial).toList(),
+                    trials,
                     jobs,
                     results,
                     time,
-                    (trial, result) -> keep.apply(compare(trial, result.against(baseline), results, runner, time)),
+                    (trial, result) -> comparison.isPresent()
+                            ? compare(trial, result.against(baseline), keep, results, comparison.get())
+                            : keep.apply(result.against(baseline)),
                     listener);
+            if (comparison.isPresent()) {
+                comparison.get().finish();
+                comparison.get().save();
+            }
             directory.runs().unlink();
             CampaignReport own =
                     CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
-            CampaignReport report = own.withRemarks(
-                    Stream.concat(own.remarks().stream(), caveat.stream()).toList());
+            CampaignReport report = own.withRemarks(Stream.of(
+                            own.remarks().stream(),
+                            caveat.stream(),
+                            scenarios.targets().flatMap(target -> InternalNames.missingIn(target).stream()))
+                    .flatMap(lines -> lines)
+                    .toList());
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
     }
 
-    /** A finding is saved first. If the campaign is killed during the comparison, it stays new. */
-    private TrialResult compare(
-            Trial trial, TrialResult result, ResultFile results, TrialRunner runner, TimeBudget time)
+    /** Continues the undecided findings of the cache, and those in the results that the cache lacks. */
+    private static void resumeComparison(List<Trial> trials, ResultFile results, ReferenceComparison comparison) {
+        comparison.resume();
+        for (TrialResult saved : results.latest()) {
+            trials.stream()
+                    .filter(trial -> saved.isUndecided() && trial.key().equals(saved.key()))
+                    .forEach(trial -> comparison.add(CampaignComparison.origin(trial), trial.settings(), saved));
+        }
+    }
+
+    /** A finding is saved first. If the campaign is killed during the comparison, it stays undecided. */
+    private static TrialResult compare(
+            Trial trial, TrialResult result, KeepPolicy keep, ResultFile results, ReferenceComparison comparison)
             throws InterruptedException {
-        return reference.isPresent() && !result.newFindings().isEmpty()
-                ? reference.get().compare(trial.settings(), results.add(result), runner, time::isExhausted)
-                : result;
+        TrialResult saved = results.add(keep.apply(comparison.prepare(result)));
+        comparison.add(CampaignComparison.origin(trial), trial.settings(), saved);
+        comparison.advance(() -> {});
+        return results.latest(List.of(saved.key())).get(0);
     }
 
     /**

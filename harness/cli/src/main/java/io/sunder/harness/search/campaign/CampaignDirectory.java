@@ -1,5 +1,6 @@
 package io.sunder.harness.search.campaign;
 
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.search.summary.CampaignHtml;
 import io.sunder.harness.search.summary.CampaignReport;
@@ -66,9 +67,10 @@ public final class CampaignDirectory implements AutoCloseable {
         work.write(path);
     }
 
-    /** Writes {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
+    /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
     public CampaignReport summarize(CampaignReport report) {
         CampaignTrend trend = CampaignTrend.read(path).with(results.latest(), report.at());
+        RunDirectory.write(path.resolve("outcome.txt"), YamlValue.keyword(report.outcome()) + "\n");
         RunDirectory.write(path.resolve("junit.xml"), JUnitXml.of(report));
         RunDirectory.write(path.resolve(CampaignHtml.FILE), CampaignHtml.of(report, trend));
         trend.write(path);

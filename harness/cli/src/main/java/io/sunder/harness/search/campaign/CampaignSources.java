@@ -11,8 +11,8 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.search.campaign.Campaign.RunConfigurer;
+import io.sunder.harness.search.reference.Reference;
 import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;
-import io.sunder.harness.search.trial.Reference;
 import io.sunder.harness.search.trial.TestedBuild;
 import io.sunder.harness.search.trial.Trial;
 import io.sunder.histories.history.IoReason;
@@ -101,6 +101,12 @@ final class CampaignSources {
                 .map(Source::settings)
                 .filter(settings -> settings.scenario().startsNodes())
                 .map(RunSettings::runtime)
+                .distinct();
+    }
+
+    Stream<Target> targets() {
+        return byName.values().stream()
+                .map(source -> Target.parse(source.settings.scenario().target()))
                 .distinct();
     }
 

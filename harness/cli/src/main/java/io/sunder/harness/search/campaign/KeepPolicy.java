@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known findings,
  * and for one per scenario with an allowed loss, and one with allowed duplicates only.
- * Of the other runs, including those with pre-existing findings, the first few per
+ * Of the other runs, including those whose findings a reference may have too, the first few per
  * scenario and status are kept completely, and the rest without their nodes' logs and data. Thread-safe.
  */
 final class KeepPolicy implements UnaryOperator<TrialResult> {
@@ -43,8 +43,7 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
             return result;
         }
         try {
-            if (result.category() == Category.AS_EXPECTED
-                    && result.findings().attributions().isEmpty()) {
+            if (result.category() == Category.AS_EXPECTED) {
                 int kept = result.hasOnlyKnownFindings() ? runsWithNodes : hasAllowedDamage(result) ? 1 : 0;
                 return kept > 0 && count(result) <= kept ? result : result.deleteRun();
             }

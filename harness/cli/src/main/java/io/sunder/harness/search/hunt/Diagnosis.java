@@ -4,7 +4,7 @@ import io.sunder.harness.RunResult;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.scenario.ExpectedVerdict;
-import io.sunder.harness.search.summary.FindingCause;
+import io.sunder.harness.search.trial.FindingCause;
 import io.sunder.harness.search.trial.Symptom;
 import io.sunder.harness.search.trial.TrialFindings;
 import io.sunder.harness.search.trial.TrialKey;
@@ -19,6 +19,8 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The meaning of an episode's verdict for a hunt.
@@ -32,18 +34,23 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
     /** The symptom of a cluster that never became ready. */
     static final String NEVER_READY = "never-ready";
 
-    /** Diagnoses an episode. Its result is a harness error if Sunder itself failed and no new violation was found. */
-    static Diagnosis of(TrialKey key, RunResult run, Baseline baseline) {
+    /**
+     * Diagnoses an episode. Its result is a harness error if Sunder itself failed and no new violation was found.
+     *
+     * @param comparison prepares a result for the comparison with a reference
+     */
+    static Diagnosis of(TrialKey key, RunResult run, Baseline baseline, UnaryOperator<TrialResult> comparison) {
         Verdict verdict = run.verdict();
         TrialResult result = TrialResult.of(key, ExpectedVerdict.VALID, run).against(baseline);
         if (verdict.unknown().stream().anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY)) {
             return new Diagnosis(verdict, result, Optional.of(NEVER_READY));
         }
-        if (!isInconclusive(verdict)) {
+        if (!isInconclusive(verdict) || endedWithExit(verdict)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
             result = result.withFindings(
                     new TrialFindings(result.findings().groups(), List.of(), Set.of(), verdict.guarantees()));
         }
+        result = comparison.apply(result);
         Optional<String> symptom = symptomOf(verdict, result);
         boolean failed = symptom.isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS);
         return new Diagnosis(verdict, failed ? result.withStatus(Status.HARNESS_ERROR) : result, symptom);
@@ -69,6 +76,20 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
         return verdict.unknown().stream().anyMatch(reason -> reason.category() != UnknownReason.Category.VACUOUS);
     }
 
+    /**
+     * Returns whether the exit of a node is all that kept the final read from starting. The checker gives a further reason
+     * for each partition whose stall that node does not explain.
+     */
+    private static boolean endedWithExit(Verdict verdict) {
+        List<UnknownReason.Kind> reasons = verdict.unknown().stream()
+                .map(UnknownReason::kind)
+                .filter(kind ->
+                        kind.category() != UnknownReason.Category.VACUOUS && kind != UnknownReason.Kind.UNREAD_RECORDS)
+                .toList();
+        return reasons.equals(List.of(UnknownReason.Kind.NO_FINAL_READ))
+                && verdict.count(AnomalyKind.NODE_EXIT, AnomalyKind.AnomalyClass.VIOLATION) > 0;
+    }
+
     /** Returns whether a run with this verdict may have left its cluster unfit for another. */
     static boolean mayHaveBrokenCluster(Verdict verdict) {
         return isInconclusive(verdict)
@@ -78,14 +99,24 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
 
     private static Optional<String> symptomOf(Verdict verdict, TrialResult result) {
         if (!result.newFindings().isEmpty()) {
-            return Optional.of(name(FindingCause.origin(result.newFindings().get(0), result), verdict));
+            return Optional.of(name(FindingCause.origin(result.newFindings().get(0), result.newFindings()), verdict));
         }
-        if (!result.liveness().recovered()) {
+        if (!result.liveness().recovered() && !endedWithExit(verdict)) {
             return Optional.of(Symptom.NO_RECOVERY.toString());
         }
-        return result.hasOnlyKnownFindings() && !isInconclusive(verdict)
-                ? Optional.of(String.join(" and ", result.tickets()))
+        return result.hasOnlyKnownFindings() && (!isInconclusive(verdict) || endedWithExit(verdict))
+                ? Optional.of(knownBugs(result))
                 : Optional.empty();
+    }
+
+    /** A bug that only the reference's release accepts has no ticket. */
+    private static String knownBugs(TrialResult result) {
+        return result.findings().groups().stream()
+                .map(group -> group.ticket()
+                        .orElseGet(() -> String.join(" or ", group.signature().bugs())))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" and "));
     }
 
     private static String name(ViolationGroup group, Verdict verdict) {

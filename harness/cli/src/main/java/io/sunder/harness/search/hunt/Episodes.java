@@ -4,6 +4,7 @@ import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.trial.UsageException;
+import io.sunder.workloads.client.Clock;
 
 /** The source of a hunt's episodes: random features, or the user's scenario. Thread-safe. */
 sealed interface Episodes permits EpisodeGenerator, ScenarioEpisodes {
@@ -16,6 +17,15 @@ sealed interface Episodes permits EpisodeGenerator, ScenarioEpisodes {
 
     /** Draws the plan of the episode with this number. */
     EpisodePlan draw(int episode, RandomDraws draws);
+
+    /** Returns the plan of an episode of the hunt with a seed. It depends on the episode's number, so shards differ. */
+    default EpisodePlan plan(long huntSeed, int episode) {
+        return draw(episode, draws(huntSeed, episode));
+    }
+
+    static RandomDraws draws(long huntSeed, int episode) {
+        return new RandomDraws(Clock.system().random(huntSeed, episode));
+    }
 
     /**
      * Builds the scenario of a plan.

@@ -32,9 +32,6 @@ final class FindingShrinker {
     /** The partitions and settings of a finding are shrunk for at most a tenth of the hunt's budget. */
     private static final int SETUP_BUDGET_DIVISOR = 10;
 
-    /** The smallest scenario of a finding, whether it differs from the episode's, and a remark for the user. */
-    record Shrunk(Scenario scenario, boolean changed, String summary) {}
-
     private final HuntSettings settings;
     private final Episodes generator;
 
@@ -48,8 +45,9 @@ final class FindingShrinker {
      *
      * @param rerun runs a candidate that differs only in its faults
      * @param rerunAlone runs any candidate, on a cluster of its own
+     * @return a remark for the user
      */
-    Shrunk shrink(EpisodePlan plan, TrialResult finding, Symptom symptom, Rerun rerun, Rerun rerunAlone)
+    String shrink(EpisodePlan plan, TrialResult finding, Symptom symptom, Rerun rerun, Rerun rerunAlone)
             throws InterruptedException {
         Path directory = Path.of(finding.runPath());
         Optional<AnomalyKind> anomaly =
@@ -79,7 +77,7 @@ final class FindingShrinker {
                 .strip()
                 .replaceAll("(?m)^", "# ");
         Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
-        return new Shrunk(smallest, !smallest.equals(original), summary);
+        return summary;
     }
 
     private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {

@@ -1,9 +1,7 @@
 package io.sunder.harness.search.hunt;
 
 import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.diagnosis.bug.Signature;
-import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.broker.Target;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.files.DirectoryTree;
@@ -14,18 +12,23 @@ import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.campaign.CampaignDirectory;
 import io.sunder.harness.search.campaign.ShardFile;
 import io.sunder.harness.search.campaign.WorkShard;
+import io.sunder.harness.search.hunt.coverage.Coverage;
+import io.sunder.harness.search.hunt.feature.Features;
 import io.sunder.harness.search.summary.CampaignPlan;
 import io.sunder.harness.search.summary.CampaignReport;
+import io.sunder.harness.search.trial.InternalNames;
+import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.TimeBudget;
+import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
 import io.sunder.harness.search.trial.TrialRunner;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.workloads.client.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +45,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A search for bugs. Its directory is laid out like a campaign's: each episode is a case whose seed is the episode's
@@ -88,7 +90,8 @@ public final class Hunt implements AutoCloseable {
     private final double earlierSeconds;
     private final Map<String, List<Long>> findings;
     private final UnfinishedWork unfinished;
-    private final Set<Signature> shrunk = new HashSet<>();
+    private final List<String> untested;
+    private final Set<String> shrunk = new HashSet<>();
     private int episodes;
     private int vacuous;
     private int savedResults;
@@ -100,6 +103,7 @@ public final class Hunt implements AutoCloseable {
     private int verdictsNow;
     private double lastNewSeconds;
     private volatile boolean foundViolation;
+    private volatile String comparing = "";
     private BooleanSupplier stopCondition = () -> false;
     private Consumer<TrialResult> listener = result -> {};
 
@@ -126,6 +130,10 @@ public final class Hunt implements AutoCloseable {
         coverage = settings.base().isPresent() || settings.runtime().mayUseImages()
                 ? Optional.empty()
                 : Coverage.of(settings.target(), path);
+        settings.reference()
+                .ifPresent(reference ->
+                        coverage.ifPresent(own -> own.trackChangesSince(reference.target(), console::progress)));
+        untested = untested(settings, coverage.isPresent());
 
         HuntState state = saved.orElse(HuntState.EMPTY);
         earlierSeconds = state.seconds();
@@ -142,6 +150,24 @@ public final class Hunt implements AutoCloseable {
         vacuous = state.vacuous();
         lastNewSeconds = state.lastNewSeconds();
         budget = new TimeBudget(settings.budget());
+    }
+
+    private static List<String> untested(HuntSettings settings, boolean measuresCoverage) {
+        Target target = Target.parse(settings.target());
+        List<String> remarks = new ArrayList<>(InternalNames.missingIn(target));
+        List<String> ruledOut = settings.base().isPresent() ? List.of() : Features.ruledOutBy(target);
+        if (!ruledOut.isEmpty()) {
+            remarks.add("not tested (the target lacks them): " + String.join(", ", ruledOut));
+        }
+        if (!settings.features().excluded().isEmpty()) {
+            remarks.add("not tested (--without): "
+                    + String.join(", ", settings.features().excluded()));
+        }
+        if (settings.reference().isPresent() && !measuresCoverage) {
+            remarks.add(
+                    "not measured: which changed lines ran; that needs a hunt without a scenario, outside containers");
+        }
+        return remarks;
     }
 
     /**
@@ -192,13 +218,15 @@ public final class Hunt implements AutoCloseable {
         DirectoryTree.delete(clusters);
         Files.createDirectories(clusters);
         TrialRunner runner = new TrialRunner(runs);
+        FindingComparison comparison = new FindingComparison(this, settings, generator, runner);
         try {
             runner.runJobs(
                     settings.jobs(),
-                    () -> new Hunter(this, settings, generator, runner, executors.get()),
+                    () -> new Hunter(this, settings, generator, runner, executors.get(), comparison),
                     this::showProgress);
         } finally {
             saveState();
+            comparison.save();
         }
         DirectoryTree.delete(clusters);
         List<TrialResult> results = directory.results().latest();
@@ -242,12 +270,10 @@ public final class Hunt implements AutoCloseable {
         }
     }
 
-    /** Returns whether a compared episode has a new finding, and is the first with its anomaly and cause. */
+    /** Returns whether a compared episode has failed, and is the first that has failed for its cause. */
     synchronized boolean claimShrinking(TrialResult compared) {
-        return compared.leadingFinding()
-                .map(ViolationGroup::signature)
-                .filter(signature -> shrunk.stream().noneMatch(signature::hasCauseOf) && shrunk.add(signature))
-                .isPresent();
+        return compared.category() == TrialResult.Category.FAILED
+                && shrunk.add(compared.findings().attributions().get(0).cause());
     }
 
     boolean isOver() {
@@ -257,9 +283,14 @@ public final class Hunt implements AutoCloseable {
                 || (settings.firstOnly() && foundViolation);
     }
 
-    /** Returns whether shrinking and confirmation must stop. They may outlast the budget, so that a late finding gets them. */
+    /**
+     * Returns whether shrinking and confirmation must stop. Once the hunt has failed they may outlast the budget, so that a
+     * late finding gets them.
+     */
     boolean isFollowUpOver() {
-        Duration grace = Collections.min(List.of(MAX_GRACE, settings.budget().dividedBy(2)));
+        Duration grace = foundViolation
+                ? Collections.min(List.of(MAX_GRACE, settings.budget().dividedBy(2)))
+                : Duration.ZERO;
         return runs.isStopped()
                 || isEndedByCaller()
                 || budget.remaining().plus(grace).isNegative();
@@ -286,17 +317,30 @@ public final class Hunt implements AutoCloseable {
         return shardFile.shard().episode(++episodes);
     }
 
-    /** Plans depend on the episode's number, so shards draw different plans. */
     EpisodePlan plan(int episode) {
-        RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
-        return generator.draw(episode, draws);
+        return generator.plan(settings.seed(), episode);
+    }
+
+    ResultFile results() {
+        return directory.results();
+    }
+
+    TimeBudget budget() {
+        return budget;
+    }
+
+    /** Saves a result of the comparison with the reference under the next number, and returns it. */
+    synchronized TrialResult addAsEpisode(TrialResult result) {
+        TrialResult saved = directory.results().add(result.withKey(new TrialKey(NAME, nextEpisode())));
+        savedResults++;
+        saveState();
+        return saved;
     }
 
     /** Adds the code coverage that an episode has written to a directory. */
-    synchronized void collectCoverage(Path episodeDirectory) {
-        if (coverage.isPresent() && coverage.get().collect(episodeDirectory)) {
+    synchronized void collectCoverage(Path episodeDirectory, Scenario episode) {
+        if (coverage.isPresent() && coverage.get().collect(episodeDirectory, episode)) {
             lastNewSeconds = state().seconds();
-            coverage.get().save();
         }
     }
 
@@ -336,7 +380,7 @@ public final class Hunt implements AutoCloseable {
         numbers.add(result.key().seed());
         if (numbers.size() == 1) {
             directory.results().add(result);
-            Colour colour = diagnosis.known() ? Colour.PLAIN : Colour.RED;
+            Colour colour = diagnosis.known() ? Colour.PLAIN : result.isUndecided() ? Colour.YELLOW : Colour.RED;
             console.print(colour.of("found      " + symptom + " in episode "
                     + result.key().seed() + ", at " + Console.clock(budget.elapsed()) + ": " + result.headline()));
             return diagnosis.known() ? Disposition.KEEP : Disposition.NEW_FINDING;
@@ -367,9 +411,11 @@ public final class Hunt implements AutoCloseable {
 
     /** Prints a remark on a finding, and adds it to the saved result. Returns that result. */
     TrialResult annotate(TrialResult finding, String remark) {
-        TrialResult annotated = finding.withDetails(
-                Stream.concat(Stream.of(remark), finding.details().stream()).toList());
-        directory.results().add(annotated);
+        TrialResult annotated = directory
+                .results()
+                .update(
+                        finding.key(),
+                        saved -> saved.withDetails(finding.details()).withRemark(remark));
         console.print("           episode " + finding.key().seed() + ": " + remark);
         return annotated;
     }
@@ -393,20 +439,24 @@ public final class Hunt implements AutoCloseable {
 
     private synchronized void showProgress() {
         console.progress(Console.clock(budget.elapsed()) + "/" + Console.clock(settings.budget()) + "  episode "
-                + episodes + "  findings " + findings.size());
+                + episodes + "  findings " + findings.size() + (comparing.isEmpty() ? "" : "  comparing " + comparing));
+    }
+
+    void showComparing(String state) {
+        comparing = state;
+    }
+
+    /** Prints the answers of the comparison with the reference for an episode. */
+    void showCompared(TrialResult result) {
+        Colour colour = result.category() == TrialResult.Category.FAILED ? Colour.RED : Colour.PLAIN;
+        console.print(colour.of("compared   episode " + result.key().seed() + ", at " + Console.clock(budget.elapsed())
+                + ": " + result.findings().describeComparison()));
     }
 
     private synchronized HuntState state() {
         double seconds = earlierSeconds + budget.elapsed().toMillis() / 1e3;
         OptionalInt skipped = OptionalInt.of(Math.max(0, episodes - vacuous - savedResults));
-        return new HuntState(
-                episodes,
-                seconds,
-                lastNewSeconds,
-                vacuous,
-                skipped,
-                findings,
-                settings.features().excluded().stream().reduce((first, next) -> first + ", " + next));
+        return new HuntState(episodes, seconds, lastNewSeconds, vacuous, skipped, findings, untested);
     }
 
     private synchronized void saveState() {

@@ -13,8 +13,9 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.search.campaign.WorkShard;
 import io.sunder.harness.search.hunt.feature.FeatureChoice;
+import io.sunder.harness.search.reference.Reference;
 import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.Reference;
+import io.sunder.harness.search.trial.RunStore;
 import io.sunder.harness.search.trial.TestedBuild;
 import io.sunder.harness.search.trial.UsageException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
  * @param properties node properties, which override the hunt's own
  * @param faults additional faults to draw, as {@code --fault} accepts them
  * @param features the features and fault templates that every episode has, or none
- * @param budget no episode starts after this time
+ * @param budget no episode or run of a comparison starts after this time
  * @param jobs the number of concurrent clusters or simulations
  * @param baseline the known findings, which are listed but do not fail the hunt
  * @param firstOnly whether to end at the first violation, without shrinking it
@@ -142,13 +143,27 @@ public record HuntSettings(
                 .withJvmOptions(jvmOptions);
     }
 
+    /** Returns how a scenario is run for the comparison with the reference. Such a run may be kept as an episode's. */
+    RunSettings comparison(Scenario scenario) {
+        return choice.settings(scenario, "", new RunStore(directory).root(), READY_TIMEOUT);
+    }
+
     /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */
     String describe() {
-        StringBuilder text = new StringBuilder(target);
         TestedBuild build = base.map(scenario ->
                         TestedBuild.of(scenario.withFaults(List.of()).withTarget(target)))
                 .orElseGet(() -> TestedBuild.of(Target.parse(target)));
-        text.append(", build ").append(build.checksum()).append(describeRuntime());
+        return target + ", build " + build.checksum() + describeChoices()
+                + reference.map(other -> ", " + other.describe()).orElse("");
+    }
+
+    /** Describes what decides the episodes, apart from the seed and the code of the build. */
+    String describeEpisodes() {
+        return target + describeChoices();
+    }
+
+    private String describeChoices() {
+        StringBuilder text = new StringBuilder(describeRuntime());
         base.ifPresent(scenario -> text.append(", scenario ").append(fingerprint(scenario)));
         text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
         faults.stream()
@@ -157,7 +172,7 @@ public record HuntSettings(
                 .forEach(text::append);
         features.required().forEach(name -> text.append(", with ").append(name));
         features.excluded().forEach(name -> text.append(", without ").append(name));
-        reference.ifPresent(other -> text.append(", ").append(other.describe()));
+
         return text.toString();
     }
 

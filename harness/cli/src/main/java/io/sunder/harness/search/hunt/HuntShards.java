@@ -3,6 +3,7 @@ package io.sunder.harness.search.hunt;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.search.campaign.Merge;
+import io.sunder.harness.search.hunt.coverage.Coverage;
 import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.search.summary.CampaignReport;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.sunder.harness.search.hunt;
 
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.search.hunt.coverage.Coverage;
 import io.sunder.harness.search.summary.CampaignPlan;
 import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;
 import io.sunder.harness.search.summary.CampaignReport;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * @param vacuous the number of episodes without a verdict because too many faults had no effect
  * @param skipped the number of planned episodes that have not run; the rest are vacuous or have a result
  * @param findings the numbers of the episodes that showed each symptom
- * @param excluded the features and fault templates that no episode has had, separated by commas
+ * @param untested a remark for each reason why no episode has had some feature, fault or evidence
  */
 record HuntState(
         int episodes,
@@ -42,8 +43,8 @@ record HuntState(
         int vacuous,
         OptionalInt skipped,
         Map<String, List<Long>> findings,
-        Optional<String> excluded) {
-    static final HuntState EMPTY = new HuntState(0, 0, 0, 0, OptionalInt.empty(), Map.of(), Optional.empty());
+        List<String> untested) {
+    static final HuntState EMPTY = new HuntState(0, 0, 0, 0, OptionalInt.empty(), Map.of(), List.of());
     static final String FILE = "hunt.json";
 
     HuntState {
@@ -74,7 +75,9 @@ record HuntState(
                 vacuous + other.vacuous,
                 OptionalInt.of(skipped.orElse(0) + other.skipped.orElse(0)),
                 merged,
-                excluded.or(other::excluded));
+                Stream.concat(untested.stream(), other.untested.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the number of results that the hunt has saved. */
@@ -127,13 +130,14 @@ record HuntState(
                 seconds / 60,
                 seconds == 0 ? 0 : 60 * executed / seconds,
                 vacuous));
-        excluded.ifPresent(names -> remarks.add("not tested (--without): " + Printable.line(names)));
+        untested.stream().map(Printable::line).forEach(remarks::add);
         if (coverage.isPresent() && !coverage.get().isEmpty()) {
             remarks.add(String.format(
                     Locale.ROOT,
                     "%s; last new coverage after %.1f min: see coverage/index.html",
                     coverage.get().report(directory.resolve("coverage"), console::progress),
                     lastNewSeconds / 60));
+            remarks.addAll(coverage.get().reportChanges(console::progress));
         }
         Map<Long, String> scenarios = new HashMap<>();
         for (TrialResult result : results) {

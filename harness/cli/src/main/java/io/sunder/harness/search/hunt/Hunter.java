@@ -1,7 +1,6 @@
 package io.sunder.harness.search.hunt;
 
 import io.sunder.harness.RunResult;
-import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.directory.RunException;
@@ -9,7 +8,6 @@ import io.sunder.harness.run.phase.FailedStartException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.hunt.FindingShrinker.Shrunk;
 import io.sunder.harness.search.hunt.Hunt.Disposition;
 import io.sunder.harness.search.trial.ConfirmationTrials;
 import io.sunder.harness.search.trial.Symptom;
@@ -62,13 +60,19 @@ final class Hunter implements TrialSource {
     private int consecutiveErrors;
     private int consecutiveUnsupported;
 
-    Hunter(Hunt hunt, HuntSettings settings, Episodes generator, TrialRunner runner, EpisodeExecutor cluster) {
+    Hunter(
+            Hunt hunt,
+            HuntSettings settings,
+            Episodes generator,
+            TrialRunner runner,
+            EpisodeExecutor cluster,
+            FindingComparison comparison) {
         this.hunt = hunt;
         this.settings = settings;
         this.generator = generator;
         this.runner = runner;
         this.cluster = cluster;
-        this.comparison = new FindingComparison(hunt, settings.reference(), runner);
+        this.comparison = comparison;
     }
 
     @Override
@@ -78,6 +82,12 @@ final class Hunter implements TrialSource {
                 finding.isPresent() && !runner.isStopped();
                 finding = unfinished.nextFinding()) {
             resume(finding.get());
+        }
+        for (var failed = comparison.advance(cluster::close);
+                failed.isPresent();
+                failed = comparison.advance(cluster::close)) {
+            UnfinishedWork.begin(failed.get());
+            finish(hunt.plan(Math.toIntExact(failed.get().key().seed())), failed.get(), false);
         }
         if (hunt.isOver() && episodes.stream().noneMatch(Episode::repeated)) {
             return Optional.empty();
@@ -124,11 +134,12 @@ final class Hunter implements TrialSource {
             RunDirectory directory = startRun(created);
             try {
                 CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
-                hunt.collectCoverage(cluster.coverageDirectory());
+                hunt.collectCoverage(
+                        cluster.coverageDirectory(), trial.settings().scenario());
                 diagnosis = Optional.of(diagnose(trial, directory, checked));
             } catch (FailedStartException e) {
                 RunResult run = RunResult.of(directory, HistoryCheck.examine(directory.history()));
-                diagnosis = Optional.of(Diagnosis.of(trial.key(), run, settings.baseline()));
+                diagnosis = Optional.of(Diagnosis.of(trial.key(), run, settings.baseline(), comparison::prepare));
             } catch (ScenarioException e) {
                 unsupported = Optional.of(e);
                 throw e;
@@ -146,7 +157,7 @@ final class Hunter implements TrialSource {
                 hunt.note("the replicas of episode " + trial.key().seed() + " cannot be dumped: " + e.getMessage());
             }
         }
-        return Diagnosis.of(trial.key(), RunResult.of(directory, checked), settings.baseline());
+        return Diagnosis.of(trial.key(), RunResult.of(directory, checked), settings.baseline(), comparison::prepare);
     }
 
     private RunDirectory startRun(Consumer<RunDirectory> created) {
@@ -208,6 +219,7 @@ final class Hunter implements TrialSource {
                     + result.message());
         }
         finish(plan, result, isNew && diagnosis.filter(Diagnosis::sawFaults).isPresent());
+        comparison.addEpisode(result);
     }
 
     /** Completes the evidence and the shrinking of an earlier invocation's finding. */
@@ -217,7 +229,8 @@ final class Hunter implements TrialSource {
         try {
             EpisodePlan plan = hunt.plan(Math.toIntExact(number));
             CheckedHistory checked = HistoryCheck.examine(directory.history());
-            Diagnosis found = Diagnosis.of(finding.key(), RunResult.of(directory, checked), settings.baseline());
+            Diagnosis found = Diagnosis.of(
+                    finding.key(), RunResult.of(directory, checked), settings.baseline(), comparison::prepare);
             boolean isNew = hunt.isFirstOfNewSymptom(found);
             hunt.note("resuming the work on the finding of episode " + number);
             if (!Files.exists(directory.report())) {
@@ -226,44 +239,38 @@ final class Hunter implements TrialSource {
             }
             // The saved details may have remarks on the interrupted attempt.
             finish(plan, isNew ? finding.withDetails(found.result().details()) : finding, isNew && found.sawFaults());
+            comparison.addEpisode(finding);
         } catch (HistoryException e) {
             hunt.note("the finding of episode " + number + " stays unfinished: " + e.getMessage());
         }
     }
 
-    private void finish(EpisodePlan plan, TrialResult found, boolean first) throws InterruptedException {
-        boolean compares = comparison.isNeeded(found);
-        TrialResult result = compares ? compare(onNewTopic(plan, found.key().seed()), found) : found;
+    /** A finding that is compared with a reference is shrunk only once it has failed the hunt. */
+    private void finish(EpisodePlan plan, TrialResult result, boolean first) throws InterruptedException {
         hunt.judged(result);
-        // An earlier episode with the same symptom may have had an old bug.
-        boolean shrink = !settings.firstOnly() && (compares ? hunt.claimShrinking(result) : first);
+        boolean compared = !result.findings().attributions().isEmpty();
+        boolean shrink = !settings.firstOnly() && (compared ? hunt.claimShrinking(result) : first);
         if (shrink) {
             followUp(plan, result);
         }
-        if (!(shrink || compares) || !hunt.isFollowUpOver()) {
+        if (!shrink || !hunt.isFollowUpOver()) {
             UnfinishedWork.end(result);
         }
     }
 
-    private TrialResult compare(Scenario scenario, TrialResult finding) throws InterruptedException {
-        cluster.close();
-        return comparison.ofEpisode(settings.episode(scenario, List.of()), finding);
-    }
-
     private void followUp(EpisodePlan plan, TrialResult finding) throws InterruptedException {
-        Optional<ViolationGroup> group = finding.leadingFinding();
-        Symptom symptom = group.map(found -> Symptom.of(found.signature())).orElse(Symptom.NO_RECOVERY);
-        Shrunk shrunk = new FindingShrinker(settings, generator)
+        Symptom symptom = finding.leadingFinding()
+                .map(found -> Symptom.of(found.signature()))
+                .orElse(Symptom.NO_RECOVERY);
+        String summary = new FindingShrinker(settings, generator)
                 .shrink(
                         plan,
                         finding,
                         symptom,
                         candidate -> rerun(plan, candidate, finding, symptom),
                         candidate -> rerunAlone(candidate, finding, symptom));
-        TrialResult result = hunt.annotate(finding, shrunk.summary());
-        if (group.isPresent() && shrunk.changed()) {
-            result = comparison.ofShrunk(settings.episode(shrunk.scenario(), List.of()), result, group.get());
-        }
+        TrialResult result = hunt.annotate(finding, summary);
+
         if (!settings.runtime().hasRealNodes()) {
             hunt.annotate(
                     result,
@@ -308,7 +315,7 @@ final class Hunter implements TrialSource {
         }
         TrialResult rerun =
                 other.isPresent() ? result.get().withRunPath("") : result.get().deleteRun();
-        return Optional.of(comparison.ofCandidate(settings.episode(candidate, List.of()), rerun, symptom));
+        return Optional.of(comparison.ofCandidate(candidate, rerun, symptom));
     }
 
     /** Runs a candidate on a cluster of its own. The time after the hunt's budget is left to the confirmation. */
@@ -345,9 +352,7 @@ final class Hunter implements TrialSource {
         if (hunt.record(result, diagnosis) != Disposition.DELETE) {
             result.directory().ifPresent(directory -> saveEvidence(directory, true));
         }
-        if (comparison.isNeeded(result)) {
-            compare(scenario, result);
-        }
+        comparison.addRerun(scenario, result);
     }
 
     /** Returns whether the last run may have left the cluster broken. */

@@ -77,7 +77,7 @@ public final class CampaignHtml {
                 HtmlTemplates.tone(
                         "valid", new GuaranteeSummary(results).damage().isPresent());
             case FAILED -> "failed";
-            case UNKNOWN, ERROR -> "unknown";
+            case UNDECIDED, UNKNOWN, ERROR -> "unknown";
         };
         return new HashMap<>(Map.of("outcome", outcome, "tone", tone));
     }

@@ -8,6 +8,8 @@ import java.util.function.BinaryOperator;
 /** The outcome of a campaign or hunt, in ascending severity. It passes if its verdicts are the expected ones, which need not be valid. */
 public enum CampaignOutcome {
     PASSED,
+    /** It would pass if the reference turned out to have some of its findings. */
+    UNDECIDED,
     UNKNOWN,
     /** The harness itself failed. */
     ERROR,
@@ -19,7 +21,7 @@ public enum CampaignOutcome {
                 .map(result -> switch (result.category()) {
                     case AS_EXPECTED -> PASSED;
                     case FAILED -> FAILED;
-                    case UNKNOWN -> UNKNOWN;
+                    case UNKNOWN -> result.isUndecided() ? UNDECIDED : UNKNOWN;
                     case HARNESS_ERROR -> ERROR;
                 })
                 .reduce(complete ? PASSED : UNKNOWN, BinaryOperator.maxBy(Comparator.<CampaignOutcome>naturalOrder()));

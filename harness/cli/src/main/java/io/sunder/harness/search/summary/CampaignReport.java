@@ -1,21 +1,25 @@
 package io.sunder.harness.search.summary;
 
 import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.search.summary.CampaignPlan.CampaignCase;
+import io.sunder.harness.search.trial.FindingAttribution;
+import io.sunder.harness.search.trial.FindingAttribution.Kind;
 import io.sunder.harness.search.trial.ResultFile;
 import io.sunder.harness.search.trial.RunStore;
 import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Category;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,8 +54,23 @@ public record CampaignReport(
         shortfalls = List.copyOf(shortfalls);
     }
 
-    /** Returns the current report on the results and runs in a campaign's directory. */
-    public static CampaignReport of(CampaignPlan plan, ResultFile file, RunStore runs) {
+    /**
+     * Returns the current report on the results and runs in a campaign's directory. The results that a comparison with
+     * a reference has added count as cases.
+     */
+    public static CampaignReport of(CampaignPlan given, ResultFile file, RunStore runs) {
+        Set<TrialKey> planned = Set.copyOf(given.keys());
+        Stream<CampaignCase> added = file.latest().stream()
+                .filter(result -> !planned.contains(result.key())
+                        && !result.findings().attributions().isEmpty())
+                .map(result -> new CampaignCase(
+                        result.key().scenario(),
+                        result.key().seed(),
+                        result.directory()
+                                .map(run -> run.scenario().toString())
+                                .orElse(result.key().scenario())));
+        CampaignPlan plan =
+                given.withCases(Stream.concat(given.cases().stream(), added).toList());
         List<TrialResult> results = file.latest(plan.keys());
         return new CampaignReport(
                 Instant.now(),
@@ -77,9 +96,50 @@ public record CampaignReport(
         return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
     }
 
-    /** Returns what follows the outcome in the first line: the {@link #damage}, and the numbers of runs. */
+    /** Returns what follows the outcome in the first line: why it has not passed, the {@link #damage}, and the numbers of runs. */
     public String headline() {
-        return damage().map(text -> text + "; ").orElse("") + counts();
+        return Stream.of(reason(), damage(), Optional.of(counts()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "));
+    }
+
+    private Optional<String> reason() {
+        CampaignOutcome outcome = outcome();
+        if (outcome == CampaignOutcome.PASSED) {
+            return Optional.empty();
+        } else if (outcome == CampaignOutcome.UNDECIDED) {
+            return Optional.of("the reference may or may not have " + causes(Kind.UNDECIDED));
+        } else if (!causes(Kind.REGRESSION).isEmpty()) {
+            return Optional.of("regression: " + causes(Kind.REGRESSION));
+        }
+        return unexpected().stream()
+                .filter(result -> CampaignOutcome.of(List.of(result), true) == outcome)
+                .findFirst()
+                .map(result -> result.key() + " " + reasonOf(result))
+                .or(() -> shortfalls.stream().findFirst())
+                .or(() -> Optional.of("not all cases have run"));
+    }
+
+    private static String reasonOf(TrialResult result) {
+        if (result.category() != Category.FAILED) {
+            return result.hasVerdict() ? "has an unknown verdict" : "could not be run";
+        }
+        return result.leadingFinding()
+                .map(finding -> "has " + finding.describe())
+                .orElse("is " + result.status().json() + ", which was not expected");
+    }
+
+    /** Names the causes with one result of the comparison; empty if there is none. */
+    private String causes(Kind kind) {
+        List<String> causes = results.stream()
+                .flatMap(result ->
+                        result.newFindings().stream().flatMap(group -> result.findings().attribution(group).stream()))
+                .filter(found -> found.kind() == kind)
+                .map(FindingAttribution::cause)
+                .distinct()
+                .toList();
+        return causes.stream().limit(1).collect(Collectors.joining())
+                + (causes.size() > 1 ? " (and " + GuaranteeText.counted(causes.size() - 1, "more cause") + ")" : "");
     }
 
     /** Says how many records are lost or undecided, and whether there are allowed duplicates. Such a pass is amber. */
@@ -90,10 +150,16 @@ public record CampaignReport(
     /** Returns a text such as {@code 5 runs: 4 as expected, 1 failed}. */
     private String counts() {
         String counts = results.stream()
-                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .sorted(Comparator.comparing(TrialResult::category))
+                .collect(Collectors.groupingBy(
+                        result -> result.isUndecided()
+                                ? "undecided"
+                                : result.category().describe(),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(entry -> entry.getValue() + " " + entry.getKey().describe())
+                .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
         return counts.isEmpty() ? "no results" : results.size() + (results.size() == 1 ? " run: " : " runs: ") + counts;
     }
@@ -149,7 +215,7 @@ public record CampaignReport(
     public List<TrialResult> unexpected() {
         return results.stream()
                 .filter(result -> result.category() != Category.AS_EXPECTED)
-                .sorted(Comparator.comparing(TrialResult::category))
+                .sorted(Comparator.comparing(TrialResult::isUndecided).thenComparing(TrialResult::category))
                 .toList();
     }
 

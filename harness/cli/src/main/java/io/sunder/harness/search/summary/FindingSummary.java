@@ -6,6 +6,7 @@ import io.sunder.harness.diagnosis.bug.Fact;
 import io.sunder.harness.diagnosis.bug.Signature;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.search.trial.FindingAttribution.Kind;
+import io.sunder.harness.search.trial.FindingCause;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public record FindingSummary(List<FindingSection> sections) {
                             .add(new Sighting(result, group)));
             for (ViolationGroup group : result.findings().groups()) {
                 group.ticket()
+                        .filter(ticket -> result.findings().isKnown(group))
                         .ifPresent(ticket -> known.computeIfAbsent(ticket, unused -> new ArrayList<>())
                                 .add(new Sighting(result, group)));
             }
@@ -66,6 +68,7 @@ public record FindingSummary(List<FindingSection> sections) {
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
                         section("regression", "Regressions", compared(results, Kind.REGRESSION)),
+                        section("new", "Findings that the reference cannot run", compared(results, Kind.INCOMPARABLE)),
                         section("undecided", "Findings that may be regressions", compared(results, Kind.UNDECIDED)),
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
                         section("allowed", "Allowed losses and duplicates", guarantees.allowed()),
@@ -85,16 +88,17 @@ public record FindingSummary(List<FindingSection> sections) {
                 .toList());
     }
 
-    /** Returns a line for the findings that have the same evidence. */
+    /** Returns a line for the findings that have the same cause and evidence. */
     private static Stream<String> compared(List<TrialResult> results, Kind kind) {
         Map<String, List<Sighting>> byEvidence = new LinkedHashMap<>();
         for (TrialResult result : results) {
             for (ViolationGroup group : result.findings().groups()) {
                 result.findings()
                         .attribution(group)
-                        .filter(found -> found.kind() == kind && !group.isKnown())
+                        .filter(found -> found.kind() == kind
+                                && !(group.isKnown() && result.findings().isKnown(group)))
                         .ifPresent(found -> byEvidence
-                                .computeIfAbsent(found.evidence(), unused -> new ArrayList<>())
+                                .computeIfAbsent(found.cause() + ": " + found.evidence(), unused -> new ArrayList<>())
                                 .add(new Sighting(result, group)));
             }
         }
@@ -103,7 +107,7 @@ public record FindingSummary(List<FindingSection> sections) {
 
     private static Stream<String> comparisonCost(List<TrialResult> results) {
         double compared = results.stream()
-                .mapToDouble(result -> result.findings().comparisonSeconds())
+                .mapToDouble(result -> result.findings().compared().seconds())
                 .sum();
         double own = results.stream().mapToDouble(TrialResult::seconds).sum();
         return Stream.of(String.format(

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  * @param settings one line for each setting that differs from Kafka's defaults
  * @param warnings one line for each way in which runs may differ from their scenarios
  */
-record TestedSummary(List<String> programs, List<String> settings, List<String> warnings) {
+public record TestedSummary(List<String> programs, List<String> settings, List<String> warnings) {
     private static final int MAX_NAMED_SCENARIOS = 3;
 
     /** Summarizes results. A line that does not hold for all of their scenarios names those for which it does. */
-    static TestedSummary of(List<TrialResult> results) {
+    public static TestedSummary of(List<TrialResult> results) {
         return new TestedSummary(
                 Stream.concat(lines(results, tested -> List.of(tested.describe())).stream(), effective(results))
                         .toList(),

@@ -4,16 +4,20 @@ import io.sunder.harness.io.yaml.YamlValue;
 import java.util.Arrays;
 
 /**
- * The result of comparing one finding with a {@link Reference}.
+ * The result of comparing the violations that have one cause with a reference build.
  *
- * @param evidence a clause such as {@code 18 of 20 on your build, 0 of 20 on kafka:4.4.0}
+ * @param cause a text such as {@code premature-commit in orders}
+ * @param evidence a clause such as {@code 6 of 6 on your build (9 lost-write), 0 of 7 on kafka:4.4.0}
  */
-public record FindingAttribution(Kind kind, String evidence) {
+public record FindingAttribution(Kind kind, String cause, String evidence) {
+
     /** Whether the build under test has introduced a finding, from the worst answer to the best. */
     public enum Kind {
-        /** The finding is more frequent on the build under test. */
+        /** The finding is more frequent, or much larger, on the build under test. It fails the job. */
         REGRESSION,
-        /** The runs show neither. The finding fails the job. */
+        /** The reference cannot run the finding's scenario. It fails the job, as it would without a reference. */
+        INCOMPARABLE,
+        /** The runs so far do not decide. The job neither passes nor fails, and the next one continues. */
         UNDECIDED,
         /** The reference has the finding too, so it does not fail the job. */
         PRE_EXISTING;
@@ -31,13 +35,9 @@ public record FindingAttribution(Kind kind, String evidence) {
         }
     }
 
-    static FindingAttribution undecided(String evidence) {
-        return new FindingAttribution(Kind.UNDECIDED, evidence);
-    }
-
-    /** Returns a text such as {@code regression: 18 of 20 on your build, 0 of 20 on kafka:4.4.0}. */
+    /** Returns the kind, the cause and the evidence. */
     @Override
     public String toString() {
-        return kind.json() + ": " + evidence;
+        return kind.json() + ": " + cause + ": " + evidence;
     }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.ArrayUtils;
 import tools.jackson.core.JacksonException;
@@ -63,6 +64,13 @@ public final class ResultFile {
     /** Replaces all results. */
     public synchronized void write(List<TrialResult> results) {
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
+    }
+
+    /** Changes the latest result of a trial, and returns it. */
+    public synchronized TrialResult update(TrialKey key, UnaryOperator<TrialResult> change) {
+        TrialResult saved = Objects.requireNonNull(latestByKey().get(key), key::toString);
+        TrialResult changed = change.apply(saved);
+        return changed.equals(saved) ? saved : add(changed);
     }
 
     /** Removes the results of a trial. */
@@ -119,30 +127,7 @@ public final class ResultFile {
 
     private TrialResult parse(String line, int number) {
         try {
-            JsonNode node = JSON.readTree(line);
-            Map<String, Long> violations = new LinkedHashMap<>();
-            node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
-            Status status = Status.of(node.path("status").asString(""));
-            if (status == Status.VALID && !violations.isEmpty()) {
-                throw new IllegalArgumentException("it is valid, but has violations");
-            }
-            return new TrialResult(
-                    new TrialKey(
-                            node.required("scenario").asString(),
-                            node.required("seed").asLong()),
-                    status,
-                    Status.of(node.required("expected").asString()),
-                    violations,
-                    new Liveness(
-                            node.path("unavailable-ms").asLong(0),
-                            node.path("recovered").asBoolean(true),
-                            node.path("exercised").asBoolean(true)),
-                    node.path("message").asString(""),
-                    node.path("seconds").asDouble(0),
-                    node.path("folder").asString(""),
-                    node.path("details").valueStream().map(JsonNode::asString).toList(),
-                    ProvenanceJson.read(node),
-                    TrialFindings.read(node));
+            return fromJson(JSON.readTree(line));
         } catch (StreamReadException e) {
             // Jackson's message may refer to a position in an unnamed source.
             throw corrupt(number, "not JSON", e);
@@ -153,6 +138,33 @@ public final class ResultFile {
         }
     }
 
+    /** Returns the result in one line of the file. Throws an unchecked exception if it is malformed. */
+    public static TrialResult fromJson(JsonNode node) {
+        Map<String, Long> violations = new LinkedHashMap<>();
+        node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
+        Status status = Status.of(node.path("status").asString(""));
+        if (status == Status.VALID && !violations.isEmpty()) {
+            throw new IllegalArgumentException("it is valid, but has violations");
+        }
+        return new TrialResult(
+                new TrialKey(
+                        node.required("scenario").asString(),
+                        node.required("seed").asLong()),
+                status,
+                Status.of(node.required("expected").asString()),
+                violations,
+                new Liveness(
+                        node.path("unavailable-ms").asLong(0),
+                        node.path("recovered").asBoolean(true),
+                        node.path("exercised").asBoolean(true)),
+                node.path("message").asString(""),
+                node.path("seconds").asDouble(0),
+                node.path("folder").asString(""),
+                node.path("details").valueStream().map(JsonNode::asString).toList(),
+                ProvenanceJson.read(node),
+                TrialFindings.read(node));
+    }
+
     private RunException corrupt(int line, String reason, RuntimeException cause) {
         return new RunException(
                 file + ", line " + line + ", is not a trial result (" + reason
@@ -161,6 +173,11 @@ public final class ResultFile {
     }
 
     private static String line(TrialResult result) {
+        return toJson(result) + "\n";
+    }
+
+    /** Returns the object that {@link #fromJson} reads. */
+    public static ObjectNode toJson(TrialResult result) {
         ObjectNode node = JSON.createObjectNode()
                 .put("scenario", result.key().scenario())
                 .put("seed", result.key().seed())
@@ -178,6 +195,6 @@ public final class ResultFile {
                 .put("seconds", Math.round(result.seconds() * 10) / 10.0)
                 .put("folder", result.runPath());
         result.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
-        return node + "\n";
+        return node;
     }
 }

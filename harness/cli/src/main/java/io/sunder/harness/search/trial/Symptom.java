@@ -10,7 +10,6 @@ import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,45 +64,14 @@ public final class Symptom {
                 result -> symptoms.stream().anyMatch(symptom -> symptom.test.test(result)));
     }
 
-    /** Returns the symptom of a new violation with the anomaly and the mechanism of a signature. */
+    /** Returns the symptom of a new violation, or of a recognized bug, with the anomaly and the cause of a signature. */
     public static Symptom of(Signature signature) {
         return new Symptom(
                 signature.anomaly().json(),
-                result -> result.newFindings().stream()
+                result -> result.findings().groups().stream()
+                        .filter(group -> !signature.bugs().isEmpty()
+                                || result.newFindings().contains(group))
                         .anyMatch(group -> group.signature().hasCauseOf(signature)));
-    }
-
-    /**
-     * Returns the symptoms of one finding of a run: its anomaly and its cause, with each set of faulty steps that it has
-     * in a partition. These steps are the invariants that were broken there. All kinds of loss count as one.
-     */
-    static List<Symptom> ofFinding(ViolationGroup finding, TrialResult run) {
-        Signature signature = finding.signature();
-        return faultySteps(finding, run)
-                .map(steps -> new Symptom(
-                        signature.anomaly().json(),
-                        result -> result.findings().groups().stream()
-                                .filter(group -> unifyLosses(group.signature()).hasCauseOf(unifyLosses(signature)))
-                                .flatMap(group -> faultySteps(group, result))
-                                .anyMatch(steps::equals)))
-                .toList();
-    }
-
-    private static Signature unifyLosses(Signature signature) {
-        return signature.anomaly().isLoss() ? signature.with(AnomalyKind.LOST_WRITE, signature.facts()) : signature;
-    }
-
-    private static Stream<Set<AnomalyKind>> faultySteps(ViolationGroup finding, TrialResult run) {
-        if (finding.signature().anomaly().isInvariant() || finding.partitions().isEmpty()) {
-            return Stream.of(Set.of());
-        }
-        return finding.partitions().stream()
-                .map(partition -> run.findings().groups().stream()
-                        .filter(group -> group.partitions().contains(partition))
-                        .map(group -> group.signature().anomaly())
-                        .filter(AnomalyKind::isInvariant)
-                        .collect(Collectors.toSet()))
-                .distinct();
     }
 
     /** Returns the symptom of a verdict, whatever its reason. */

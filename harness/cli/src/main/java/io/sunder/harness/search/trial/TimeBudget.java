@@ -24,6 +24,10 @@ public final class TimeBudget {
         this.startNanos = nanoTime.getAsLong();
     }
 
+    public Duration limit() {
+        return limit;
+    }
+
     public Duration elapsed() {
         return Duration.ofNanos(nanoTime.getAsLong() - startNanos);
     }

@@ -9,7 +9,6 @@ import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.GuaranteesJson;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,16 +26,31 @@ import tools.jackson.databind.node.ObjectNode;
  * @param undecided the reasons why the verdict would be unknown without the violations
  * @param expectedAnomalies the anomalies that the scenario expects, if it names any
  * @param guarantees what happened, and the status of each guarantee
- * @param attributions the results of the comparison with a {@link Reference}, for the groups that were compared
- * @param comparisonSeconds the duration of the runs that the comparison needed
+ * @param compared the results of the comparison with a reference build
  */
 public record TrialFindings(
         List<ViolationGroup> groups,
         List<String> undecided,
         Set<AnomalySelector> expectedAnomalies,
         Guarantees guarantees,
-        Map<Signature, FindingAttribution> attributions,
-        double comparisonSeconds) {
+        Compared compared) {
+
+    /**
+     * What the comparison with a reference has added to a trial.
+     *
+     * @param attributions the result for each group that was compared; the keys have no ticket
+     * @param seconds the duration of the runs that were made for it
+     * @param steps the number of steps of the trial's simulation; 0 on real nodes
+     */
+    public record Compared(Map<ViolationGroup, FindingAttribution> attributions, double seconds, long steps) {
+
+        /** No comparison. */
+        public static final Compared NONE = new Compared(Map.of(), 0, 0);
+
+        public Compared {
+            attributions = Map.copyOf(attributions);
+        }
+    }
     /** The findings of a trial without a verdict. */
     public static final TrialFindings NONE = new TrialFindings(List.of(), List.of(), Set.of(), Guarantees.NONE);
 
@@ -44,7 +58,6 @@ public record TrialFindings(
         groups = List.copyOf(groups);
         undecided = List.copyOf(undecided);
         expectedAnomalies = AnomalySelector.sorted(expectedAnomalies);
-        attributions = Map.copyOf(attributions);
     }
 
     /** Creates findings that were not compared with a reference. */
@@ -53,20 +66,17 @@ public record TrialFindings(
             List<String> undecided,
             Set<AnomalySelector> expectedAnomalies,
             Guarantees guarantees) {
-        this(groups, undecided, expectedAnomalies, guarantees, Map.of(), 0);
+        this(groups, undecided, expectedAnomalies, guarantees, Compared.NONE);
     }
 
-    /** Returns a copy with more attributions, and with the time that they took added. A regression stays one. */
-    public TrialFindings withComparison(Map<Signature, FindingAttribution> more, double seconds) {
-        Map<Signature, FindingAttribution> all = new HashMap<>(attributions);
-        more.forEach((signature, later) -> all.merge(
-                signature, later, (old, next) -> old.kind() == FindingAttribution.Kind.REGRESSION ? old : next));
-        return new TrialFindings(groups, undecided, expectedAnomalies, guarantees, all, comparisonSeconds + seconds);
+    /** Returns a copy with another state of the comparison. */
+    public TrialFindings withCompared(Compared state) {
+        return new TrialFindings(groups, undecided, expectedAnomalies, guarantees, state);
     }
 
     /** Returns the result of a group's comparison with a reference, if it had one. */
     public Optional<FindingAttribution> attribution(ViolationGroup group) {
-        return Optional.ofNullable(attributions.get(group.signature()));
+        return Optional.ofNullable(compared.attributions.get(group.withTicket(Optional.empty())));
     }
 
     /** Returns whether a group was compared with this result. */
@@ -74,28 +84,33 @@ public record TrialFindings(
         return attribution(group).filter(found -> found.kind() == kind).isPresent();
     }
 
-    /** Returns whether a group matches the baseline, or the reference has it too. */
+    /**
+     * Returns whether a group matches the baseline, or the reference has it too. A recognized bug that is more frequent than
+     * on the reference is not known, whatever the baseline says.
+     */
     public boolean isKnown(ViolationGroup group) {
-        return group.isKnown() || is(FindingAttribution.Kind.PRE_EXISTING, group);
+        boolean mayBeRegression =
+                !group.signature().bugs().isEmpty() && attribution(group).isPresent();
+        return is(FindingAttribution.Kind.PRE_EXISTING, group) || (group.isKnown() && !mayBeRegression);
     }
 
-    /** Describes the compared groups that the baseline lacks, regressions first; empty if there is none. */
+    /** Returns the result for each cause that was compared, the worst first. */
+    public List<FindingAttribution> attributions() {
+        return groups.stream()
+                .flatMap(group -> attribution(group).stream())
+                .distinct()
+                .sorted(Comparator.comparing(FindingAttribution::kind))
+                .toList();
+    }
+
+    /** Describes the causes that were compared, the worst first; empty if there is none. */
     public String describeComparison() {
-        Map<FindingAttribution, List<String>> described = groups.stream()
-                .filter(group -> !group.isKnown() && attribution(group).isPresent())
-                .collect(Collectors.groupingBy(
-                        group -> attribution(group).orElseThrow(),
-                        LinkedHashMap::new,
-                        Collectors.mapping(ViolationGroup::describe, Collectors.toList())));
-        return described.entrySet().stream()
-                .sorted(Comparator.comparing(entry -> entry.getKey().kind()))
-                .map(entry -> entry.getKey() + " (" + String.join(", ", entry.getValue()) + ")")
-                .collect(Collectors.joining("; "));
+        return attributions().stream().map(FindingAttribution::toString).collect(Collectors.joining("; "));
     }
 
     /** Returns a copy with other groups. */
     public TrialFindings withGroups(List<ViolationGroup> newGroups) {
-        return new TrialFindings(newGroups, undecided, expectedAnomalies, guarantees, attributions, comparisonSeconds);
+        return new TrialFindings(newGroups, undecided, expectedAnomalies, guarantees, compared);
     }
 
     /** Returns whether the groups that pass a test contain all violations, given as numbers by anomaly name. */
@@ -109,7 +124,8 @@ public record TrialFindings(
                         .allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
     }
 
-    boolean isExpected(ViolationGroup group) {
+    /** Returns whether the scenario expects the anomaly of a group. */
+    public boolean isExpected(ViolationGroup group) {
         return expectedAnomalies.stream()
                 .anyMatch(expected -> expected.includes(group.signature().anomaly()));
     }
@@ -123,17 +139,26 @@ public record TrialFindings(
                         .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
                         .collect(Collectors.toSet()),
                 GuaranteesJson.read(result),
-                result.path("findings")
-                        .valueStream()
-                        .filter(node -> node.has("comparison"))
-                        .collect(Collectors.toMap(
-                                node -> group(node).signature(),
-                                node -> new FindingAttribution(
-                                        FindingAttribution.Kind.of(
-                                                node.required("comparison").asString()),
-                                        node.required("evidence").asString()),
-                                (one, other) -> one)),
-                result.path("comparison-seconds").asDouble(0));
+                compared(result));
+    }
+
+    private static Compared compared(JsonNode result) {
+        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>();
+        for (JsonNode node : result.path("findings")) {
+            if (node.has("comparison")) {
+                attributions.put(
+                        group(node).withTicket(Optional.empty()),
+                        new FindingAttribution(
+                                FindingAttribution.Kind.of(
+                                        node.required("comparison").asString()),
+                                node.required("cause").asString(),
+                                node.required("evidence").asString()));
+            }
+        }
+        return new Compared(
+                attributions,
+                result.path("comparison-seconds").asDouble(0),
+                result.path("steps").asLong(0));
     }
 
     private static ViolationGroup group(JsonNode node) {
@@ -141,6 +166,8 @@ public record TrialFindings(
                 .map(name ->
                         Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
                 .collect(Collectors.toSet());
+        Map<String, Long> counts = new HashMap<>();
+        node.required("partitions").forEachEntry((name, count) -> counts.put(name, count.asLong()));
         return new ViolationGroup(
                 new Signature(
                         anomaly(node.required("anomaly").asString()),
@@ -148,8 +175,8 @@ public record TrialFindings(
                         node.optional("error").map(JsonNode::asString),
                         strings(node.path("bugs")).toList(),
                         node.optional("application").map(JsonNode::asString)),
-                node.required("count").asLong(),
-                strings(node.path("partitions")).toList(),
+                node.path("claimed").asBoolean(false),
+                counts,
                 node.optional("ticket").map(JsonNode::asString));
     }
 
@@ -175,14 +202,19 @@ public record TrialFindings(
                     .bugs()
                     .forEach(bug -> node.withArrayProperty("bugs").add(bug));
             group.signature().application().ifPresent(name -> node.put("application", name));
-            group.partitions().forEach(node.put("count", group.count()).putArray("partitions")::add);
+            group.counts().forEach(node.putObject("partitions")::put);
+            if (group.claimed()) {
+                node.put("claimed", true);
+            }
             group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
             attribution(group)
-                    .ifPresent(
-                            found -> node.put("comparison", found.kind().json()).put("evidence", found.evidence()));
+                    .ifPresent(found -> node.put("comparison", found.kind().json())
+                            .put("cause", found.cause())
+                            .put("evidence", found.evidence()));
         }
-        if (comparisonSeconds > 0) {
-            result.put("comparison-seconds", Math.round(comparisonSeconds * 10) / 10.0);
+        if (!compared.attributions.isEmpty()) {
+            result.put("comparison-seconds", Math.round(compared.seconds * 10) / 10.0)
+                    .put("steps", compared.steps);
         }
         undecided.forEach(reason -> result.withArrayProperty("undecided").add(reason));
         expectedAnomalies.forEach(

@@ -2,7 +2,7 @@ package io.sunder.harness.search.trial;
 
 import java.util.List;
 
-/** Receives the progress of a list of trials. Calls never overlap. */
+/** Receives the progress of a list of trials. Calls never overlap, except with those about a comparison. */
 @FunctionalInterface
 public interface TrialListener {
     /**
@@ -18,6 +18,12 @@ public interface TrialListener {
 
     /** Called when a trial has a result. */
     void completed(Trial trial, TrialResult result);
+
+    /** Called when the comparison with a reference has decided a finding of a result, or has added the result. */
+    default void compared(TrialResult result) {}
+
+    /** Called before each run of the comparison with a reference, with the state of its finding. */
+    default void comparing(String state) {}
 
     /** Called about twice a second while trials run. */
     default void tick() {}

@@ -204,6 +204,26 @@ public record TrialResult(
     }
 
     public Category category() {
+        return hasOnlyUndecidedFindings() ? Category.UNKNOWN : categoryIfUndecidedFails();
+    }
+
+    /** Returns whether the trial would fail only for findings that a reference may have too. */
+    private boolean hasOnlyUndecidedFindings() {
+        return categoryIfUndecidedFails() == Category.FAILED
+                && (expected == Status.VALID || findings.groups().stream().anyMatch(findings::isExpected))
+                && findings.cover(
+                        violations,
+                        group -> findings.isKnown(group)
+                                || findings.isExpected(group)
+                                || findings.is(FindingAttribution.Kind.UNDECIDED, group));
+    }
+
+    /** Returns whether nothing but an unfinished comparison with a reference keeps the trial from passing. */
+    public boolean isUndecided() {
+        return hasOnlyUndecidedFindings() && findings.undecided().isEmpty();
+    }
+
+    private Category categoryIfUndecidedFails() {
         if (!hasVerdict()) {
             return Category.HARNESS_ERROR;
         }
@@ -244,21 +264,24 @@ public record TrialResult(
 
     /** Returns the violations that neither the baseline nor the scenario expects, and that are not pre-existing. */
     public List<ViolationGroup> newFindings() {
+        boolean failed = categoryIfUndecidedFails() == Category.FAILED;
         return findings.groups().stream()
-                .filter(group ->
-                        category() == Category.FAILED && !findings.isKnown(group) && !findings.isExpected(group))
+                .filter(group -> failed && !findings.isKnown(group) && !findings.isExpected(group))
                 .toList();
     }
 
     /** Returns the new finding to investigate: the first regression, or else the most severe. */
     public Optional<ViolationGroup> leadingFinding() {
         return newFindings().stream()
-                .min(Comparator.comparing(group -> !findings.is(FindingAttribution.Kind.REGRESSION, group)));
+                .min(Comparator.comparing(group -> findings.attribution(group)
+                        .map(FindingAttribution::kind)
+                        .orElse(FindingAttribution.Kind.INCOMPARABLE)));
     }
 
     /** Returns the tickets of the known violations, sorted. */
     public List<String> tickets() {
         return findings.groups().stream()
+                .filter(findings::isKnown)
                 .flatMap(group -> group.ticket().stream())
                 .distinct()
                 .sorted()
@@ -274,8 +297,9 @@ public record TrialResult(
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("; "));
         }
-        if (!compared.isEmpty() && category() == Category.FAILED) {
-            return compared + "; " + guarantees().headline();
+        if (!compared.isEmpty() && !newFindings().isEmpty()) {
+            return Stream.concat(Stream.of(compared, message), findings.undecided().stream())
+                    .collect(Collectors.joining("; "));
         }
         if (status == Status.INVALID && category() == Category.UNKNOWN) {
             return String.join("; ", findings.undecided());
@@ -356,6 +380,11 @@ public record TrialResult(
     public TrialResult withDetails(List<String> details) {
         return new TrialResult(
                 key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+    }
+
+    /** Returns a copy with a sentence before its details. */
+    public TrialResult withRemark(String remark) {
+        return withDetails(Stream.concat(Stream.of(remark), details.stream()).toList());
     }
 
     public TrialResult withFindings(TrialFindings findings) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.RunResult;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,7 @@ class DiagnosisTest {
     /** Diagnoses a run under the shipped baseline, with these unknown reasons. */
     private static Diagnosis diagnose(RunResult run, UnknownReason.Kind... kinds) {
         RunResult changed = new RunResult(run.directory(), withUnknown(run.verdict(), kinds), run.violations());
-        return Diagnosis.of(new TrialKey("hunt", 1), changed, Baseline.kafka());
+        return Diagnosis.of(new TrialKey("hunt", 1), changed, Baseline.kafka(), UnaryOperator.identity());
     }
 
     private RunResult withoutViolation() {
@@ -81,6 +83,28 @@ class DiagnosisTest {
 
         assertThat(diagnosis.symptom()).contains("no-recovery");
         assertEquals(TrialResult.Category.UNKNOWN, diagnosis.result().category());
+    }
+
+    @Test
+    void aKnownExitAccountsForTheMissingFinalReadButForNoOtherStall() {
+        String fault =
+                "{'index':%d,'time':0,'process':'nemesis','type':'info','f':'power-loss','value':{'id':'f','targets':['broker-2'],"
+                        + "'phase':'%s','effects':{'data-loss':[2]},'witness':'lost'}}\n";
+        String exit =
+                "{'index':2,'time':0,'process':'observer','type':'info','f':'node','value':{'node':2,'state':'exited','role':'broker',"
+                        + "'cause':'self','exception':'Expected to be Follower, but the current state is UnattachedState'}}\n";
+        String history = SyntheticRun.header("4.4.0") + fault.formatted(0, "begin") + fault.formatted(1, "end") + exit;
+        RunResult run = RunResult.of(
+                RunDirectory.of(folder), SyntheticRun.write(folder, history.replace('\'', '"'), List.of()));
+
+        assertThat(diagnose(run, UnknownReason.Kind.NO_FINAL_READ, UnknownReason.Kind.UNREAD_RECORDS)
+                        .known())
+                .isTrue();
+        assertThat(diagnose(run, UnknownReason.Kind.NO_FINAL_READ, UnknownReason.Kind.NOT_RECOVERED)
+                        .symptom())
+                .contains("no-recovery");
+        assertThat(diagnose(known(), UnknownReason.Kind.NO_FINAL_READ).symptom())
+                .contains("no-recovery");
     }
 
     /** Returns a copy of a verdict with one unknown reason of each given kind. */

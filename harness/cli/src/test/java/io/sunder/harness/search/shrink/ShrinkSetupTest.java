@@ -51,8 +51,8 @@ class ShrinkSetupTest {
     private static TrialResult lostWrite(String cause) {
         Signature signature = new Signature(AnomalyKind.LOST_WRITE, Set.of(), Optional.of(cause));
         return Results.of("setup", 1, Status.INVALID, Map.of("lost-write", 1L))
-                .withFindings(TrialFindings.NONE.withGroups(
-                        List.of(new ViolationGroup(signature, 1, List.of(), Optional.empty()))));
+                .withFindings(
+                        TrialFindings.NONE.withGroups(List.of(new ViolationGroup(signature, Map.of("orders-0", 1L)))));
     }
 
     private ShrinkResult shrink(String yaml, Function<Scenario, TrialResult> cluster) throws InterruptedException {

@@ -15,14 +15,14 @@ import io.sunder.harness.search.trial.TrialFindings;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** New findings of many runs, such as those of merged shards, are grouped by cause. */
 class FindingSummaryTest {
     private static ViolationGroup group(AnomalyKind anomaly, String partition, Fact... facts) {
-        return new ViolationGroup(new Signature(anomaly, Set.of(facts)), 1, List.of(partition), Optional.empty());
+        return new ViolationGroup(new Signature(anomaly, Set.of(facts)), Map.of(partition, 1L));
     }
 
     private static TrialResult run(long seed, ViolationGroup... groups) {

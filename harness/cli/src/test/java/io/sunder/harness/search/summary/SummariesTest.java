@@ -125,7 +125,9 @@ class SummariesTest {
     @Test
     void theHtmlShowsTheSettingsAndHowToRepeatAFailure() {
         String html = html(report(Optional.empty()));
-        assertTrue(html.contains("<h1>FAILED &mdash; 5 runs: "), html);
+        assertTrue(
+                html.matches("(?s).*<h1>FAILED &mdash; \\S+ seed \\d is invalid, which was not expected; 5 runs: .*"),
+                html);
         assertTrue(html.contains("not shown: 1 failed case"), html);
         assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
         assertTrue(

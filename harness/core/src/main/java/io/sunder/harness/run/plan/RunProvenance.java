@@ -85,7 +85,19 @@ public final class RunProvenance {
                 scenario.claim().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 !settings.runtime().hasRealNodes(),
-                nodes.warnings());
+                Stream.concat(nodes.warnings().stream(), untestedClients(settings).stream())
+                        .toList());
+    }
+
+    /** A build with mutants differs from the release only in its server. */
+    private static Optional<String> untestedClients(RunSettings settings) {
+        Target target = settings.cluster().target();
+        boolean builtIn = settings.scenario().workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
+        return builtIn && target instanceof ApacheKafka kafka && !kafka.isDescribed() && !kafka.mayPlantDefects()
+                ? Optional.of(
+                        "the producer and the consumer of this build were not tested; the workload used kafka-clients "
+                                + ApacheKafka.DEFAULT_VERSION)
+                : Optional.empty();
     }
 
     /** Released Kafka ignores the property that names the defects. */

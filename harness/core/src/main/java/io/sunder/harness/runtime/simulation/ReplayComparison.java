@@ -51,18 +51,6 @@ public record ReplayComparison(boolean exact, List<String> differences) {
         }
     }
 
-    /** Returns whether two simulations took the same steps. Unlike their histories, these do not name the target. */
-    public static boolean haveSameSteps(Path one, Path other) {
-        try {
-            return recordOf(one)
-                    .totals()
-                    .traceHash()
-                    .equals(recordOf(other).totals().traceHash());
-        } catch (IOException unreadable) {
-            return false;
-        }
-    }
-
     /** Returns the comparison with a replay that did not finish. */
     public static ReplayComparison failed(String reason) {
         return new ReplayComparison(false, List.of("the replay cannot be compared: " + reason));

@@ -1,9 +1,8 @@
-package io.sunder.harness.search.summary;
+package io.sunder.harness.search.trial;
 
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.diagnosis.bug.Fact;
 import io.sunder.harness.diagnosis.bug.Signature;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Collections;
 import java.util.List;
@@ -19,8 +18,8 @@ import java.util.Set;
 public record FindingCause(
         Set<Fact> mechanism, List<String> bugs, Optional<String> error, Optional<AnomalyKind> anomaly) {
     /** Returns the cause of a group of a run, which is that of its {@linkplain #origin origin}. */
-    static FindingCause of(ViolationGroup group, TrialResult run) {
-        Signature origin = origin(group, run).signature();
+    public static FindingCause of(ViolationGroup group, TrialResult run) {
+        Signature origin = origin(group, run.newFindings()).signature();
         return new FindingCause(
                 origin.mechanism(),
                 origin.bugs(),
@@ -29,15 +28,15 @@ public record FindingCause(
     }
 
     /**
-     * Returns the new finding of a run that best explains one of them. That is the finding itself if it has a mechanism
-     * or an error. Otherwise it is an invariant that was broken in the same partition. Otherwise it is the most severe
+     * Returns the finding of a run that best explains one of them. That is the finding itself if it has a mechanism
+     * or an error. Otherwise it is the first invariant that was broken in the same partition. Otherwise it is the most severe
      * unexplained finding there: one lost range shows as many anomalies, and two unknown bugs rarely meet in a partition.
      */
-    public static ViolationGroup origin(ViolationGroup group, TrialResult run) {
+    public static ViolationGroup origin(ViolationGroup group, List<ViolationGroup> findings) {
         if (group.signature().hasCause()) {
             return group;
         }
-        List<ViolationGroup> related = run.newFindings().stream()
+        List<ViolationGroup> related = findings.stream()
                 .filter(other -> !Collections.disjoint(other.partitions(), group.partitions()))
                 .toList();
         return related.stream()

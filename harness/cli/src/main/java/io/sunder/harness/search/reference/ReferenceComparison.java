@@ -1,0 +1,346 @@
+package io.sunder.harness.search.reference;
+
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.simulation.SimulationRecord;
+import io.sunder.harness.search.reference.Evidence.Urgency;
+import io.sunder.harness.search.reference.Finding.Part;
+import io.sunder.harness.search.reference.Questions.Run;
+import io.sunder.harness.search.reference.ReferenceCache.Entry;
+import io.sunder.harness.search.reference.ReferenceCache.Undecided;
+import io.sunder.harness.search.trial.FindingAttribution;
+import io.sunder.harness.search.trial.FindingAttribution.Kind;
+import io.sunder.harness.search.trial.ResultFile;
+import io.sunder.harness.search.trial.TestedBuild;
+import io.sunder.harness.search.trial.TimeBudget;
+import io.sunder.harness.search.trial.Trial;
+import io.sunder.harness.search.trial.TrialFindings;
+import io.sunder.harness.search.trial.TrialFindings.Compared;
+import io.sunder.harness.search.trial.TrialKey;
+import io.sunder.harness.search.trial.TrialResult;
+import io.sunder.harness.search.trial.TrialResult.Status;
+import io.sunder.harness.search.trial.TrialRunner;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Compares the findings of a job with a reference, between the job's own runs, and keeps the answers in its results.
+ * Thread-safe. A job calls {@link #resume} once; {@link #prepare}, {@link #add} and {@link #advance} for each result;
+ * and {@link #save} at its end.
+ */
+public final class ReferenceComparison {
+
+    /** The part of the job's time that comparisons may take until a regression is likely. */
+    private static final double SHARE = 0.25;
+
+    private final Reference reference;
+    private final ComparedJob job;
+    private final ResultFile results;
+    private final TrialRunner runner;
+    private final TimeBudget budget;
+    private final int jobs;
+    private final ReferenceCache cache;
+
+    private final Questions questions = new Questions();
+    private final Map<String, ComparedScenario> scenarios = new LinkedHashMap<>();
+    private final Map<ComparedScenario, String> builds = new HashMap<>();
+    private final Map<TrialKey, TrialResult> latest = new LinkedHashMap<>();
+    private final Map<TrialKey, Double> unsavedSeconds = new HashMap<>();
+    private double seconds;
+
+    /**
+     * Creates a comparison, and reads what earlier jobs have learned.
+     *
+     * @param jobs the number of runs that the job executes at a time
+     * @throws RunException if the cache is damaged
+     */
+    public ReferenceComparison(
+            Reference reference, ComparedJob job, ResultFile results, TrialRunner runner, TimeBudget budget, int jobs) {
+        this.reference = reference;
+        this.job = job;
+        this.results = results;
+        this.runner = runner;
+        this.budget = budget;
+        this.jobs = jobs;
+        this.cache = ReferenceCache.read(reference.cacheFile(job.name()));
+    }
+
+    /** Takes up the undecided findings of earlier jobs, and adds those that the results lack. */
+    public synchronized void resume() {
+        for (Entry entry : cache.scenarios()) {
+            Optional<RunSettings> settings =
+                    entry.undecided().isEmpty() ? Optional.empty() : job.recreate(entry.origin());
+            if (settings.isPresent()
+                    && new ComparedScenario(reference, entry.origin(), settings.get())
+                            .fingerprint.equals(entry.fingerprint())) {
+                ComparedScenario scenario = scenario(entry.origin(), settings.get());
+                entry.undecided()
+                        .forEach(each -> resumed(ResultFile.fromJson(each.result()))
+                                .ifPresent(result -> ask(result, scenario, each.seed(), true)));
+            }
+        }
+        publish(questions.answer());
+    }
+
+    private Optional<TrialResult> resumed(TrialResult earlier) {
+        Compared compared = earlier.findings().compared();
+        // The earlier job has reported the time that it spent.
+        TrialResult carried = earlier.withFindings(
+                        earlier.findings().withCompared(new Compared(compared.attributions(), 0, compared.steps())))
+                .against(job.baseline())
+                .withRunPath("")
+                .withSeconds(0)
+                .withDetails(List.of("an earlier job found this, and has its run"));
+        return results.latest(List.of(earlier.key())).stream()
+                .filter(saved -> saved.message().equals(earlier.message())
+                        && !saved.findings().attributions().isEmpty())
+                .findFirst()
+                .or(() -> carried.isUndecided() ? Optional.of(job.add(carried)) : Optional.empty());
+    }
+
+    /**
+     * Returns a result whose findings are split by cause, and have their first answers: recognized bugs of the reference
+     * are pre-existing, and the other new findings are undecided. Its run must still exist.
+     */
+    public TrialResult prepare(TrialResult result) {
+        List<Part> parts = parts(result);
+        TrialFindings findings =
+                result.findings().withGroups(parts.stream().map(Part::group).toList());
+        List<ViolationGroup> unexpected = result.withFindings(findings).newFindings();
+        Map<ViolationGroup, FindingAttribution> first = new HashMap<>();
+        for (Part part : parts) {
+            ViolationGroup group = part.group().withTicket(Optional.empty());
+            String cause = part.cause().toString();
+            boolean accepted = part.group().isKnown() && !findings.isExpected(group);
+            if ((accepted || unexpected.contains(group)) && reference.hasBugOf(group, result)) {
+                first.put(group, new FindingAttribution(Kind.PRE_EXISTING, cause, reference + " has this bug"));
+            } else if (unexpected.contains(group)) {
+                first.put(group, new FindingAttribution(Kind.UNDECIDED, cause, "not yet run on " + reference));
+            }
+        }
+        return first.isEmpty()
+                ? result
+                : result.withFindings(findings.withCompared(new Compared(first, 0, steps(result))));
+    }
+
+    private List<Part> parts(TrialResult result) {
+        return Finding.split(result.findings().groups(), job::topic);
+    }
+
+    private static long steps(TrialResult result) {
+        return result.directory()
+                .flatMap(run ->
+                        RunException.wrapIo(run.path() + " cannot be read", () -> SimulationRecord.read(run.path())))
+                .map(simulation -> simulation.totals().steps())
+                .orElse(0L);
+    }
+
+    /**
+     * Starts to compare a result that has been {@linkplain #prepare prepared} and saved, given the settings of its run. It
+     * does nothing if the result is being compared already.
+     */
+    public synchronized void add(Origin origin, RunSettings settings, TrialResult result) {
+        if (!result.findings().attributions().isEmpty() && !latest.containsKey(result.key())) {
+            ask(result, scenario(origin, settings), settings.scenario().seed(), false);
+            publish(questions.answer());
+            saveCache();
+        }
+    }
+
+    private ComparedScenario scenario(Origin origin, RunSettings settings) {
+        ComparedScenario created = new ComparedScenario(reference, origin, settings);
+        return scenarios.computeIfAbsent(created.fingerprint, fingerprint -> {
+            if (reference.isIdentified(settings)) {
+                String build = identity(settings);
+                builds.put(created, build);
+                created.ofReference.addAll(cache.ofReference(fingerprint));
+                created.ofBuild.addAll(cache.ofBuild(fingerprint, build));
+            }
+            return created;
+        });
+    }
+
+    /** Identifies the build under test. It is empty if the build can change unnoticed. */
+    private static String identity(RunSettings settings) {
+        TestedBuild build = TestedBuild.of(settings.scenario());
+        return build.unidentified().isEmpty() && !settings.runtime().mayUseImages()
+                ? settings.scenario().target() + " " + build.checksum() + " "
+                        + settings.scenario().cluster().properties().hashCode()
+                : "";
+    }
+
+    private void ask(TrialResult result, ComparedScenario scenario, long seed, boolean carried) {
+        latest.put(result.key(), result);
+        // What the scenario expects or a baseline accepts is not compared, and must not vouch for the rest.
+        List<Part> compared = parts(result).stream()
+                .filter(part -> result.findings().attribution(part.group()).isPresent())
+                .toList();
+        for (Finding finding : Finding.of(compared)) {
+            boolean presumedOld = compared.stream()
+                    .filter(part -> part.cause().equals(finding.cause()))
+                    .allMatch(part -> reference.hasBugOf(part.group(), result));
+            questions.add(new Question(result, scenario, seed, finding, presumedOld, carried));
+        }
+    }
+
+    /**
+     * Makes the runs that are due. Those that are not urgent are spread over the budget, so that a late finding still gets
+     * its first runs.
+     *
+     * @param beforeRun called before each run, to make room for its cluster
+     */
+    public void advance(Runnable beforeRun) throws InterruptedException {
+        run(beforeRun, budget::elapsed);
+    }
+
+    /** Makes all runs that the budget allows, once the job has no more runs of its own. */
+    public void finish() throws InterruptedException {
+        run(() -> {}, budget::limit);
+    }
+
+    private void run(Runnable beforeRun, Supplier<Duration> pace) throws InterruptedException {
+        for (Optional<Run> next = claim(pace.get()); next.isPresent(); next = claim(pace.get())) {
+            Run run = next.get();
+            RunSettings own = run.question().scenario.withSeed(run.seed());
+            beforeRun.run();
+            // Signatures need the dumps, which come with the report.
+            Trial trial =
+                    Trial.of(run.onReference() ? reference.settings(own) : own).withFollowUp(FollowUp.REPORT);
+            complete(run, runner.sample(trial, runner.executor()));
+        }
+    }
+
+    private synchronized Optional<Run> claim(Duration pace) {
+        if (budget.isExhausted() || runner.isStopped() || job.isOver()) {
+            return Optional.empty();
+        }
+        Optional<Run> next = questions.next(urgency -> urgency == Urgency.LIKELY
+                || seconds < SHARE * jobs * (urgency == Urgency.FIRST ? budget.limit() : pace).toMillis() / 1e3);
+        next.map(Run::question).ifPresent(question -> {
+            question.scenario.running = true;
+            job.comparing(question.cause() + ": " + questions.evidence(question).describeRuns(reference.toString()));
+        });
+        return next;
+    }
+
+    private synchronized void complete(Run run, Optional<TrialResult> ended) {
+        ComparedScenario scenario = run.question().scenario;
+        scenario.running = false;
+        if (ended.isEmpty()) {
+            return;
+        }
+        TrialResult result = ended.get();
+        seconds += result.seconds();
+        unsavedSeconds.merge(run.question().key, result.seconds(), Double::sum);
+        if (result.hasVerdict()) {
+            boolean conclusive = result.status() == Status.INVALID
+                    || (result.status() == Status.VALID && result.liveness().tested());
+            scenario.add(
+                    run.onReference(),
+                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(parts(result))));
+        } else {
+            scenario.addError(run.onReference(), result.message());
+        }
+        if (run.onReference() || !keepIfNews(result, run)) {
+            result.deleteRun();
+        }
+        publish(questions.answer());
+        saveCache();
+    }
+
+    /** A run of the build becomes a result if it has a finding of which the job has no run in this scenario. */
+    private boolean keepIfNews(TrialResult sample, Run run) {
+        ComparedScenario scenario = run.question().scenario;
+        TrialFindings found = sample.findings();
+        // Only its violations count. What else it failed to test, it was not asked to.
+        TrialResult prepared = prepare(sample.withFindings(
+                        new TrialFindings(found.groups(), List.of(), found.expectedAnomalies(), found.guarantees()))
+                .against(job.baseline()));
+        boolean news = parts(prepared).stream()
+                .filter(part -> prepared.findings().is(Kind.UNDECIDED, part.group()))
+                .anyMatch(part -> questions.stream()
+                        .noneMatch(
+                                asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
+        String remark = "found while comparing " + run.question().key + " with " + reference;
+        if (news) {
+            TrialResult added = job.add(prepared.withRemark(remark));
+            ask(added, scenario, run.seed(), false);
+            job.compared(added);
+        }
+        return news;
+    }
+
+    private void publish(Set<TrialKey> changed) {
+        changed.forEach(key -> job.compared(update(key)));
+    }
+
+    /** Writes the answers and the evidence so far into a saved result. */
+    private TrialResult update(TrialKey key) {
+        Map<ComparedCause, FindingAttribution> answers = new HashMap<>();
+        questions.stream()
+                .filter(question -> question.key.equals(key))
+                .forEach(question -> answers.put(
+                        question.cause(), questions.evidence(question).attribution(reference.toString())));
+        double more = Objects.requireNonNullElse(unsavedSeconds.remove(key), 0.0);
+        TrialResult updated = results.update(key, saved -> {
+            Compared before = saved.findings().compared();
+            Map<ViolationGroup, FindingAttribution> all = new HashMap<>(before.attributions());
+            parts(saved)
+                    .forEach(part -> all.computeIfPresent(
+                            part.group().withTicket(Optional.empty()),
+                            (group, old) ->
+                                    old.kind() == Kind.REGRESSION ? old : answers.getOrDefault(part.cause(), old)));
+            return saved.withFindings(
+                    saved.findings().withCompared(new Compared(all, before.seconds() + more, before.steps())));
+        });
+        latest.put(key, updated);
+        return updated;
+    }
+
+    /** Writes all evidence into the results, and into the cache for the next job. */
+    public synchronized void save() {
+        List.copyOf(latest.keySet()).forEach(this::update);
+        saveCache();
+    }
+
+    private void saveCache() {
+        if (!builds.isEmpty()) {
+            List<Entry> entries = scenarios.values().stream()
+                    .filter(builds::containsKey)
+                    .map(scenario -> new Entry(
+                            scenario.fingerprint,
+                            scenario.origin,
+                            scenario.ofReference,
+                            Objects.requireNonNull(builds.get(scenario)),
+                            scenario.ofBuild,
+                            undecided(scenario)))
+                    .toList();
+            ReferenceCache.add(reference.cacheFile(job.name()), entries);
+        }
+    }
+
+    /** Returns one result for each kind of undecided finding of a scenario, unless the next job could add little. */
+    private List<Undecided> undecided(ComparedScenario scenario) {
+        Map<Map.Entry<ComparedCause, Set<AnomalyKind>>, Undecided> byKind = new LinkedHashMap<>();
+        for (Question question :
+                questions.stream().filter(each -> each.scenario == scenario).toList()) {
+            TrialResult result = Objects.requireNonNull(latest.get(question.key));
+            if (result.isUndecided() && questions.evidence(question).needsAnotherJob()) {
+                byKind.putIfAbsent(
+                        Map.entry(question.cause(), question.finding.sizes().keySet()),
+                        new Undecided(question.seed, ResultFile.toJson(result)));
+            }
+        }
+        return byKind.values().stream().distinct().toList();
+    }
+}
