@@ -79,7 +79,13 @@ public final class Main implements Runnable {
 
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
-                    "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
+                    "Run",
+                    List.of(
+                            RunCommand.class,
+                            AssessCommand.class,
+                            UpCommand.class,
+                            FaultCommand.class,
+                            BrokerCommand.class)),
             new CommandGroup(
                     "Search",
                     List.of(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -48,7 +49,7 @@ public final class KafkaValues {
         return version.filter(own -> own < majorMinor(other).orElseThrow()).isPresent();
     }
 
-    private boolean isDescribed() {
+    boolean isDescribed() {
         Integer described = majorMinor(ApacheKafka.DEFAULT_VERSION).orElseThrow();
         return version.filter(own -> own.compareTo(described) <= 0).isPresent();
     }
@@ -101,6 +102,19 @@ public final class KafkaValues {
             first = Math.max(first, last + 1);
         }
         throw new IllegalArgumentException("no release has the metadata.version " + level);
+    }
+
+    /** Returns the level of a name such as {@code 3.5-IV2}, or the last level of a release such as {@code 3.5}. */
+    public static Optional<Integer> metadataLevel(String name) {
+        int last = new KafkaValues(new ApacheKafka.Release(ApacheKafka.DEFAULT_VERSION))
+                .maxMetadataLevel()
+                .orElseThrow();
+        String release = name.replaceFirst("^(\\d+\\.\\d+)\\.\\d+$", "$1");
+        return IntStream.rangeClosed(MIN_METADATA_LEVEL_OF_3, last)
+                .filter(level -> metadataVersionName(level).equals(name)
+                        || metadataVersionName(level).startsWith(release + "-"))
+                .boxed()
+                .reduce(Math::max);
     }
 
     /** Returns the highest stable level of {@code metadata.version}, if it is known. */

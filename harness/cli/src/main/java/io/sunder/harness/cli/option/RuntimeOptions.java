@@ -23,7 +23,7 @@ public final class RuntimeOptions {
             description =
                     "Where nodes run: process (local processes; needs Linux), docker (containers), or simulation"
                             + " (one JVM in virtual time, which a seed replays exactly). Default: process where it works,"
-                            + " otherwise docker; for hunt, simulation if it is possible; for replay and shrink, as in the run.")
+                            + " otherwise docker; for hunt and assess, simulation if it is possible; for replay and shrink, as in the run.")
     private Optional<ClusterRuntime> runtime = Optional.empty();
 
     @Option(

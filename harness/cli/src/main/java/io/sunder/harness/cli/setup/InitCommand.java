@@ -2,14 +2,21 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSyntax;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.search.assess.input.Configuration;
+import io.sunder.harness.search.assess.input.ConfigurationFiles;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code sunder init}: writes a commented scenario, and beside it the JSON Schema that it refers to. */
@@ -20,7 +27,12 @@ import picocli.CommandLine.Parameters;
             "Beside it, it writes a JSON Schema with which editors complete and validate the scenario, also offline.",
             ""
         },
-        footer = {"", "Example:", "  sunder init scenarios/leader-killed.yaml"})
+        footer = {
+            "",
+            "Examples:",
+            "  sunder init scenarios/leader-killed.yaml",
+            "  sunder init mine.yaml --from compose.yaml producer.properties"
+        })
 public final class InitCommand implements Runnable {
     private static final String TEMPLATE = """
             # Check this file with 'sunder check scenario FILE', and run it with 'sunder run FILE'.
@@ -75,6 +87,13 @@ public final class InitCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The new file (default: ${DEFAULT-VALUE}).")
     private Path file = Path.of("my-scenario.yaml");
 
+    @Option(
+            names = "--from",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Take the cluster, topics and clients from these files, as 'sunder assess' reads them.")
+    private List<Path> configuration = new ArrayList<>();
+
     @Override
     public void run() {
         if (!file.toString().matches(".*\\.ya?ml")) {
@@ -83,15 +102,27 @@ public final class InitCommand implements Runnable {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException(file + " already exists; name a new file");
         }
+        String text = configuration.isEmpty() ? TEMPLATE.formatted(name()) : imported();
         try {
             Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (IOException e) {
             throw new UsageException("cannot create the directory of " + file + ": " + IoReason.of(e));
         }
         String modeline = SchemasCommand.MODELINE + SchemasCommand.SCENARIO + "\n";
-        SchemasCommand.write(file, modeline + TEMPLATE.formatted(name()));
+        SchemasCommand.write(file, modeline + text);
         SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
         System.out.println("next: sunder run " + file);
+    }
+
+    private String imported() {
+        Configuration read = ConfigurationFiles.read(configuration, Optional.empty());
+        StringBuilder text = new StringBuilder();
+        read.notes().forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
+        text.append("# Add the faults to test; 'sunder list faults' shows all kinds.\n");
+        if (read.ephemeral()) {
+            text.append("# A scenario has no ephemeral storage, so use 'wipe' wherever a broker fails.\n");
+        }
+        return text + ScenarioWriter.text(read.scenario().withName(name()));
     }
 
     /** Returns the name of the file if a scenario may have it. */

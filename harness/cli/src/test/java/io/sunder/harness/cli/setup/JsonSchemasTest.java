@@ -84,8 +84,10 @@ class JsonSchemasTest {
     @Test
     void theExampleFilesAreValid() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("../../docs/examples"))) {
-            List<Path> examples =
-                    files.filter(file -> file.toString().endsWith(".yaml")).toList();
+            // The example of "assess" is a Strimzi resource.
+            List<Path> examples = files.filter(file -> file.toString().endsWith(".yaml"))
+                    .filter(file -> !file.getParent().endsWith("assess"))
+                    .toList();
             assertThat(examples).hasSizeGreaterThan(2);
             for (Path file : examples) {
                 String text = Files.readString(file);

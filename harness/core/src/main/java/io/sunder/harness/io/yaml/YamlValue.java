@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -53,7 +55,26 @@ public final class YamlValue {
         return parse("in \"" + text.strip() + "\"", path, text, false);
     }
 
+    /** Parses all documents of a file, which may be none. */
+    public static List<YamlValue> parseAll(String source, String text) {
+        return compose(
+                source,
+                "document",
+                true,
+                composer -> StreamSupport.stream(
+                                composer.composeAllFromString(text).spliterator(), false)
+                        .map(root -> new YamlValue(source, "document", root))
+                        .toList());
+    }
+
     private static YamlValue parse(String source, String path, String text, boolean withPositions) {
+        Node root = compose(source, path, withPositions, composer -> composer.composeString(text))
+                .orElseThrow(
+                        () -> new ScenarioException(source, 1, 1, "the file is empty; a " + path + " was expected"));
+        return new YamlValue(source, path, root);
+    }
+
+    private static <T> T compose(String source, String path, boolean withPositions, Function<Compose, T> reading) {
         LoadSettings settings = LoadSettings.builder()
                 .setUseMarks(withPositions)
                 .setLabel(source)
@@ -62,11 +83,7 @@ public final class YamlValue {
                 .setCodePointLimit(MAX_CODE_POINTS)
                 .build();
         try {
-            Node root = new Compose(settings)
-                    .composeString(text)
-                    .orElseThrow(() ->
-                            new ScenarioException(source, 1, 1, "the file is empty; a " + path + " was expected"));
-            return new YamlValue(source, path, root);
+            return reading.apply(new Compose(settings));
         } catch (StackOverflowError e) { // the parser recurses for each nesting level
             throw new ScenarioException(source, "is nested too deeply for a " + path);
         } catch (MarkedYamlEngineException e) {
@@ -89,6 +106,12 @@ public final class YamlValue {
                         ? Objects.requireNonNull(file.toPath().getParent())
                         : Path.of("").toAbsolutePath())
                 .normalize();
+    }
+
+    /** Returns the file and the line, such as {@code kafka.yaml:12}. */
+    public String location() {
+        return source
+                + node.getStartMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("");
     }
 
     public ScenarioException error(String problem) {

@@ -1,0 +1,34 @@
+package io.sunder.harness.search.assess.input;
+
+import io.sunder.harness.scenario.Scenario;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A user's cluster, topics and clients, ready to be tested. {@link ConfigurationFiles} reads one.
+ *
+ * @param scenario has no faults, no secrets, and nothing that needs a privilege
+ * @param ephemeral whether a broker loses its disk whenever it fails or is restarted
+ * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
+ * @param notes how the scenario differs from the files
+ */
+public record Configuration(Scenario scenario, boolean ephemeral, Map<String, String> origins, List<Note> notes) {
+
+    /** The key in {@code origins} of the first replication factor below three, of a topic or of the nodes. */
+    public static final String FEW_REPLICAS = "replication factor";
+
+    public Configuration {
+        origins = Map.copyOf(origins);
+        notes = List.copyOf(notes);
+    }
+
+    /** Returns a copy with another scenario. */
+    public Configuration with(Scenario changed) {
+        return new Configuration(changed, ephemeral, origins, notes);
+    }
+
+    /** Returns a copy whose brokers keep their disks. */
+    public Configuration withPersistentStorage() {
+        return new Configuration(scenario, false, origins, notes);
+    }
+}

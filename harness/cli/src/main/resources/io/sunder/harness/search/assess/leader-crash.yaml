@@ -1,0 +1,9 @@
+name: leader-crash
+about: The leader's process is killed while its last records are on their way to the followers.
+claim: [durability]
+max-unavailable: 20s
+time-limit: 2m
+after-last-heal: 5s
+faults:
+  - {id: in-flight, at: 4s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 500ms, optional: true}
+  - {id: crash, at: 4300ms, kill: leader(orders-0), restart-after: 25s}

@@ -1,0 +1,8 @@
+name: leader-cut-off
+about: The leader loses its network to all other nodes, but its clients still reach it.
+claim: [durability]
+max-unavailable: 45s
+time-limit: 2m
+after-last-heal: 5s
+faults:
+  - {id: cut-off, at: 4s, isolate: leader(orders-0), for: 50s}

@@ -1,0 +1,8 @@
+name: zone-failure
+about: All nodes in the leader's zone are killed, with its share of the controllers.
+racks: [a, b, c]
+max-unavailable: 20s
+time-limit: 2m
+after-last-heal: 5s
+faults:
+  - {id: zone, at: 4s, kill: rack(a), restart-after: 25s}
