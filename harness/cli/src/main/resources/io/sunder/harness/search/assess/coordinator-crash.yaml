@@ -6,4 +6,5 @@ max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s
 faults:
-  - {id: crash, at: 4s, kill: coordinator(sunder), restart-after: 25s}
+  # A wait for reads counts only from the next acknowledgement, which may itself take a broker session.
+  - {id: crash, at: 4s, kill: coordinator(sunder), restart-after: 35s}
