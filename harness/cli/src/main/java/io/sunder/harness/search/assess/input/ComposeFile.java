@@ -1,5 +1,6 @@
 package io.sunder.harness.search.assess.input;
 
+import java.util.Collection;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.search.assess.input.Deployment.Node;
@@ -43,7 +44,8 @@ final class ComposeFile {
             throw Setting.at(document)
                     .error("Compose merges it with " + override + "; assess the output of 'docker compose config'");
         }
-        YamlPath.entries(document, "services").forEach(this::readService);
+        Map<String, YamlValue> services = YamlPath.entries(document, "services");
+        services.forEach((name, service) -> readService(name, service, isOneOffJob(name, services.values())));
         deployment.notes.assumed("a container keeps its data when it restarts");
     }
 
@@ -54,7 +56,14 @@ final class ComposeFile {
         });
     }
 
-    private void readService(String name, YamlValue service) {
+    /** Returns whether another service waits for this one to end. A job may share all the variables of a node. */
+    private static boolean isOneOffJob(String name, Collection<YamlValue> services) {
+        return services.stream()
+                .anyMatch(other -> YamlPath.text(other, "depends_on", name, "condition")
+                        .equals("service_completed_successfully"));
+    }
+
+    private void readService(String name, YamlValue service, boolean oneOffJob) {
         if ((name + YamlPath.text(service, "extends", "service")).matches("(?i).*(kafka|broker|controller).*")) {
             rejectIndirection(service, "extends");
         }
@@ -75,7 +84,7 @@ final class ComposeFile {
                 || (image.vendor() != Vendor.UNKNOWN
                         && (configured || command.value().isEmpty()))
                 || (settings.containsKey("zookeeper.connect") && settings.containsKey("advertised.listeners"));
-        if (!isNode) {
+        if (!isNode || oneOffJob) {
             environment.forEach(this::readClientVariable);
             deployment.notes.ignored(name, "services that are not nodes of Kafka");
             return;
@@ -93,7 +102,7 @@ final class ComposeFile {
         if (!command.value().isEmpty()) {
             deployment.notes.assumed("the commands of the nodes change no setting, except with --override");
         }
-        addNode(Node.of(settings, service.location()));
+        addNode(Node.of(settings, service.location()), Setting.at(service));
         if (imageName.value().matches(".*:[^/]*\\$\\{.*")) {
             deployment.versions.add(imageName);
         } else {
@@ -110,11 +119,12 @@ final class ComposeFile {
         }
     }
 
-    private void addNode(Node node) {
+    private void addNode(Node node, Setting service) {
         node.find("node.id").ifPresent(id -> {
-            Setting other = nodeIds.put(id.value(), id);
+            Setting other = nodeIds.put(id.value(), service);
             if (other != null) {
-                throw id.error("the node at " + other.origin() + " has this id too; assess one cluster at a time");
+                throw service.error("the node at " + other.origin() + " has the id " + id.value()
+                        + " too; assess one cluster at a time");
             }
         });
         deployment.nodes.add(node);

@@ -72,6 +72,21 @@ class ConfigurationFilesTest {
     }
 
     @Test
+    void aJobWithTheVariablesOfANodeIsNoNode() throws IOException {
+        add("compose.yaml", """
+                x-env: &env {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: "broker,controller"}
+                services:
+                  format: {image: "apache/kafka:4.1.1", environment: *env, command: ./format.sh}
+                  kafka:
+                    image: apache/kafka:4.1.1
+                    environment: *env
+                    depends_on: {format: {condition: service_completed_successfully}}
+                """);
+
+        assertThat(read().scenario().cluster().brokers()).isEqualTo(1);
+    }
+
+    @Test
     void strimziPoolsGiveNodesZonesAndStorage() throws IOException {
         add("kafka.yaml", KAFKA + pool("roles: [controller], replicas: 3, storage: {type: ephemeral}"));
         add("pools.yaml", poolInZone("east", 10) + poolInZone("west", 2));
