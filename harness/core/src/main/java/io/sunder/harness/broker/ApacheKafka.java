@@ -167,9 +167,11 @@ public sealed interface ApacheKafka extends JvmTarget {
         Map<String, String> all = new HashMap<>(overrides);
         new KafkaValues(this).staticMetadataLevel().ifPresent(level -> {
             all.putIfAbsent(QuorumSettings.METADATA_VERSION, Integer.toString(level));
-            if (!layout.node().isBroker()) {
-                all.putIfAbsent("advertised.listeners", "");
-            }
+            all.putIfAbsent(
+                    "advertised.listeners",
+                    KafkaConfiguration.advertised(layout.listeners().stream()
+                            .filter(listener -> listener.purpose() != NodeLayout.Purpose.CONTROLLER)
+                            .toList()));
         });
         return KafkaConfiguration.files(layout, all);
     }

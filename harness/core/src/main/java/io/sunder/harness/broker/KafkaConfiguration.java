@@ -89,13 +89,16 @@ public final class KafkaConfiguration {
         properties.put(
                 "listeners",
                 join(layout.listeners(), each -> each.purpose() + "://" + layout.address() + ":" + each.port()));
-        properties.put(
-                "advertised.listeners", join(layout.listeners(), each -> each.purpose() + "://" + each.advertised()));
+        properties.put("advertised.listeners", advertised(layout.listeners()));
         if (node.isBroker()) {
             properties.put("inter.broker.listener.name", "INTERNAL");
         }
         properties.putAll(tuning(layout.brokers()));
         return properties;
+    }
+
+    static String advertised(List<NodeLayout.NodeListener> listeners) {
+        return join(listeners, each -> each.purpose() + "://" + each.advertised());
     }
 
     /** Returns the settings in which Sunder's nodes deviate from Kafka's defaults, apart from their addresses. */
@@ -220,7 +223,7 @@ public final class KafkaConfiguration {
         }
         String controllers = join(
                 layout.controllers(),
-                each -> QuorumSettings.voter(each, layout.isCombined()) + ":"
+                each -> each.asVoter() + ":"
                         + id(cluster + "/" + each.node().name()));
         return List.of("--initial-controllers", controllers);
     }

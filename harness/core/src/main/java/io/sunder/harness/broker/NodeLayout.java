@@ -55,8 +55,23 @@ public record NodeLayout(
     /** A listener of a node, and the {@code host:port} that its peers connect to. */
     public record NodeListener(Purpose purpose, int port, String advertised) {}
 
-    /** A controller and the port on which all nodes reach it by host name. */
-    public record ControllerAddress(Node node, int port) {
+    /**
+     * A controller and the port on which all nodes reach it by host name.
+     *
+     * @param voterId the id under which Kafka knows it; on a combined node, that of its broker
+     */
+    public record ControllerAddress(Node node, int port, int voterId) {
+
+        /** Creates the address of a controller that has its own process. */
+        public ControllerAddress(Node node, int port) {
+            this(node, port, node.id());
+        }
+
+        /** Returns {@code ID@HOST:PORT}. */
+        String asVoter() {
+            return voterId + "@" + this;
+        }
+
         @Override
         public String toString() {
             return node.name() + ":" + port;

@@ -25,11 +25,6 @@ public final class QuorumSettings {
                 && Integer.parseInt(overrides.get(METADATA_VERSION)) < FIRST_DYNAMIC_LEVEL;
     }
 
-    /** Returns a controller as {@code ID@HOST:PORT}. On combined nodes, it has the id of its broker. */
-    static String voter(ControllerAddress controller, boolean combined) {
-        return (controller.node().id() - (combined ? Node.FIRST_CONTROLLER - 1 : 0)) + "@" + controller;
-    }
-
     /** Returns whether a value of {@link #BOOTSTRAP_SERVERS} is a list of ids of this many controllers. */
     public static boolean namesControllers(String value, int controllers) {
         return ids(value).stream()
@@ -44,7 +39,7 @@ public final class QuorumSettings {
             return Map.of(
                     "controller.quorum.voters",
                     layout.controllers().stream()
-                            .map(each -> voter(each, false))
+                            .map(ControllerAddress::asVoter)
                             .collect(Collectors.joining(",")));
         }
         String chosen = overrides.get(BOOTSTRAP_SERVERS);

@@ -65,8 +65,7 @@ public final class MetadataLevel {
             return Optional.of(
                     "several log directories need metadata.version " + LogDirs.FIRST_METADATA_LEVEL + " or higher");
         }
-        boolean needsDynamicQuorum = Topology.isCombined(cluster.properties())
-                || cluster.properties().keySet().stream()
+        boolean needsDynamicQuorum = cluster.properties().keySet().stream()
                         .map(ClusterSpec::name)
                         .anyMatch(QuorumSettings.BOOTSTRAP_SERVERS::equals)
                 || scenario.faults().stream()
@@ -75,7 +74,7 @@ public final class MetadataLevel {
                                 .requirements()
                                 .contains(new Requirement.Has(Capability.DYNAMIC_QUORUM)));
         return level < QuorumSettings.FIRST_DYNAMIC_LEVEL && needsDynamicQuorum
-                ? Optional.of("voter changes, bootstrap servers and combined nodes need metadata.version "
+                ? Optional.of("voter changes and bootstrap servers need metadata.version "
                         + QuorumSettings.FIRST_DYNAMIC_LEVEL + " or higher, and so Kafka 3.9")
                 : Optional.empty();
     }
