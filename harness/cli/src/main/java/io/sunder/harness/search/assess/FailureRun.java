@@ -1,5 +1,7 @@
 package io.sunder.harness.search.assess;
 
+import io.sunder.harness.diagnosis.baseline.Baseline;
+import java.util.List;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
 import java.nio.file.Path;
@@ -55,6 +57,11 @@ record FailureRun(FailureScenario scenario, Path file, TrialResult result, Optio
         return Optional.of(
                 lost() == 0 && result.status() == Status.VALID
                         ? "the settings permit a loss, which this run did not show"
-                        : result.headline());
+                        : result.headline() + knownBugs());
+    }
+
+    private String knownBugs() {
+        List<String> tickets = result.against(Baseline.kafka()).tickets();
+        return tickets.isEmpty() ? "" : "; this matches Kafka's known bug " + String.join(", ", tickets);
     }
 }

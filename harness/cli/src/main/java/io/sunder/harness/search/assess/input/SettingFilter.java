@@ -35,6 +35,7 @@ final class SettingFilter {
             new Exclusion(
                     "sizes for the machine",
                     ".*(\\.threads(\\..*)?|\\.(dedupe|load)\\.buffer\\.size)|log\\.preallocate|preallocate"),
+            new Exclusion("scaled down to one partition", "num\\.partitions"),
             new Exclusion("tiered storage", "(log\\.)?(remote|local)\\..*"),
             new Exclusion(
                     "transactions", "transactional\\.id|transaction\\.(timeout\\.ms|two\\.phase\\.commit\\.enable)"),
