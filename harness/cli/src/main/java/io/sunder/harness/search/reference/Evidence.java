@@ -17,6 +17,9 @@ final class Evidence {
     /** Runs in other scenarios count for a finding only after this many in its own. */
     private static final int MIN_OWN_RUNS = 2;
 
+    /** A recognized bug in this many scenarios of one job may have become more frequent. */
+    private static final int MANY_SCENARIOS = 4;
+
     /** How soon a question needs its next run, the soonest first. */
     enum Urgency {
         /** A regression is likely. No share of the budget limits these runs. */
@@ -100,7 +103,11 @@ final class Evidence {
                 .anyMatch(
                         each -> each.own.isBuildAhead() && each.own.reference().hits() == 0);
         boolean first = question.presumedOld
-                ? scenarios.stream().mapToInt(ComparedScenario::runsNow).sum() < MIN_OWN_RUNS
+                ? scenarios.size() >= MANY_SCENARIOS
+                        && scenarios.stream()
+                                        .mapToInt(ComparedScenario::runsNow)
+                                        .sum()
+                                < MIN_OWN_RUNS
                 : (!question.carried && question.scenario.runsNow() < FIRST_RUNS) || !question.isOwnSeedTried();
         return Optional.of(
                 first || onlyOnBuild ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.UNDECIDED);

@@ -5,7 +5,6 @@ import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.simulation.SimulationRecord;
-import io.sunder.harness.search.reference.Evidence.Urgency;
 import io.sunder.harness.search.reference.Finding.Part;
 import io.sunder.harness.search.reference.Questions.Run;
 import io.sunder.harness.search.reference.ReferenceCache.Entry;
@@ -43,6 +42,9 @@ public final class ReferenceComparison {
     /** The part of the job's time that comparisons may take until a regression is likely. */
     private static final double SHARE = 0.25;
 
+    /** The part that recognized bugs may take while the job has runs of its own. A hunt meets a dozen of them. */
+    private static final double PRESUMED_SHARE = 0.05;
+
     private final Reference reference;
     private final ComparedJob job;
     private final ResultFile results;
@@ -57,6 +59,7 @@ public final class ReferenceComparison {
     private final Map<TrialKey, TrialResult> latest = new LinkedHashMap<>();
     private final Map<TrialKey, Double> unsavedSeconds = new HashMap<>();
     private double seconds;
+    private double presumedSeconds;
 
     /**
      * Creates a comparison, and reads what earlier jobs have learned.
@@ -200,16 +203,18 @@ public final class ReferenceComparison {
      * @param beforeRun called before each run, to make room for its cluster
      */
     public void advance(Runnable beforeRun) throws InterruptedException {
-        run(beforeRun, budget::elapsed);
+        run(beforeRun, budget::elapsed, PRESUMED_SHARE);
     }
 
     /** Makes all runs that the budget allows, once the job has no more runs of its own. */
     public void finish() throws InterruptedException {
-        run(() -> {}, budget::limit);
+        run(() -> {}, budget::limit, SHARE);
     }
 
-    private void run(Runnable beforeRun, Supplier<Duration> pace) throws InterruptedException {
-        for (Optional<Run> next = claim(pace.get()); next.isPresent(); next = claim(pace.get())) {
+    private void run(Runnable beforeRun, Supplier<Duration> pace, double presumedShare) throws InterruptedException {
+        for (Optional<Run> next = claim(pace.get(), presumedShare);
+                next.isPresent();
+                next = claim(pace.get(), presumedShare)) {
             Run run = next.get();
             RunSettings own = run.question().scenario.withSeed(run.seed());
             beforeRun.run();
@@ -220,12 +225,17 @@ public final class ReferenceComparison {
         }
     }
 
-    private synchronized Optional<Run> claim(Duration pace) {
+    private synchronized Optional<Run> claim(Duration pace, double presumedShare) {
         if (budget.isExhausted() || runner.isStopped() || job.isOver()) {
             return Optional.empty();
         }
-        Optional<Run> next = questions.next(urgency -> urgency == Urgency.LIKELY
-                || seconds < SHARE * jobs * (urgency == Urgency.FIRST ? budget.limit() : pace).toMillis() / 1e3);
+        double dueSeconds = jobs * pace.toMillis() / 1e3;
+        Optional<Run> next = questions.next(urgency -> switch (urgency) {
+            case LIKELY -> true;
+            case FIRST -> seconds < SHARE * jobs * budget.limit().toMillis() / 1e3;
+            case UNDECIDED -> seconds < SHARE * dueSeconds;
+            case PRESUMED -> seconds < SHARE * dueSeconds && presumedSeconds < presumedShare * dueSeconds;
+        });
         next.map(Run::question).ifPresent(question -> {
             question.scenario.running = true;
             job.comparing(question.cause() + ": " + questions.evidence(question).describeRuns(reference.toString()));
@@ -241,6 +251,7 @@ public final class ReferenceComparison {
         }
         TrialResult result = ended.get();
         seconds += result.seconds();
+        presumedSeconds += run.question().presumedOld ? result.seconds() : 0;
         unsavedSeconds.merge(run.question().key, result.seconds(), Double::sum);
         if (result.hasVerdict()) {
             boolean conclusive = result.status() == Status.INVALID

@@ -353,6 +353,22 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void recognizedBugsLeaveTheBudgetToAnUnknownFinding() throws Exception {
+        scenarios = Stream.of("a", "b", "c", "d", "unknown")
+                .map(name -> "name: " + name + "\ntarget: kafka:4.4.0")
+                .toList();
+        budget = RUN_TIME.multipliedBy(20);
+        Behaviour findings = run -> List.of(
+                run.name().equals("unknown")
+                        ? in("orders-0", DUPLICATE, 1)
+                        : new ViolationGroup(ofKnownBug().signature(), Map.of(run.name() + "-0", 82L)));
+
+        run(findings, findings);
+
+        assertThat(executed).filteredOn(run -> run.name().equals("unknown")).hasSizeGreaterThanOrEqualTo(1 + 4);
+    }
+
+    @Test
     void aRecognizedBugThatIsMuchMoreFrequentIsARegression() throws Exception {
         expect(
                 run(always(ofKnownBug()), onlyFreshSeeds(every(20, always(ofKnownBug())))),
