@@ -87,7 +87,11 @@ final class FailureScenario {
 
     private boolean terminatesNodes() {
         return failure.written().faults().stream()
-                .anyMatch(spec -> spec.fault().kind().terminatesNodes() || spec.fault() instanceof RollingFault);
+                .anyMatch(spec -> spec.fault().kind().terminatesNodes() || isRolling(spec.fault()));
+    }
+
+    private static boolean isRolling(Fault fault) {
+        return List.of(RollingFault.RESTART, RollingFault.UPGRADE).contains(fault.kind());
     }
 
     private boolean fillsDisk() {
@@ -115,10 +119,8 @@ final class FailureScenario {
     }
 
     private static boolean replacesBroker(Fault fault) {
-        boolean restarts = fault instanceof KillFault
-                || fault instanceof StopFault
-                || fault instanceof PowerLossFault
-                || fault instanceof RollingFault;
+        boolean restarts = isRolling(fault)
+                || List.of(KillFault.KIND, StopFault.KIND, PowerLossFault.KIND).contains(fault.kind());
         return restarts && !fault.selectors().stream().allMatch(Selector::isController);
     }
 
@@ -219,7 +221,7 @@ final class FailureScenario {
     /** Returns the faults that have the effect of one on this storage and in this runtime. */
     private Stream<FaultSpec> onStorage(FaultSpec spec) {
         boolean replaced = configuration.ephemeral() && replacesBroker(spec.fault());
-        if (!replaced && (simulated || !(spec.fault() instanceof PowerLossFault))) {
+        if (!replaced && (simulated || !spec.fault().kind().equals(PowerLossFault.KIND))) {
             return Stream.of(spec);
         }
         List<Selector> brokers = spec.fault().selectors().stream()
@@ -227,7 +229,7 @@ final class FailureScenario {
                 .toList();
         List<Selector> controllers =
                 spec.fault().selectors().stream().filter(Selector::isController).toList();
-        if (spec.fault() instanceof RollingFault) {
+        if (isRolling(spec.fault())) {
             return IntStream.range(0, brokers.size())
                     .mapToObj(i -> new FaultSpec(
                             spec.id() + "-" + (i + 1),

@@ -1,13 +1,13 @@
 package io.sunder.harness.search.assess.input;
 
-import java.util.Collection;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.harness.search.assess.input.Deployment.Node;
-import io.sunder.harness.search.assess.input.Deployment.Topic;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Topic;
 import io.sunder.harness.search.assess.input.KafkaImage.Vendor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +23,11 @@ final class ComposeFile {
     private static final Pattern CREATE_TOPIC = Pattern.compile("(?<![^;&|\\n])[^;&|\\n]*--create[^;&|\\n]*");
 
     private final Path file;
-    private final Deployment deployment;
+    private final DeclaredCluster deployment;
     private final ComposeVariables variables;
-    private final Map<String, Setting> nodeIds = new HashMap<>();
+    private final Map<String, DeclaredSetting> nodeIds = new HashMap<>();
 
-    ComposeFile(Path file, Deployment deployment) {
+    ComposeFile(Path file, DeclaredCluster deployment) {
         this.file = file;
         this.deployment = deployment;
         this.variables = new ComposeVariables(file);
@@ -41,7 +41,7 @@ final class ComposeFile {
         rejectIndirection(document, "include");
         Path override = file.resolveSibling(file.getFileName().toString().replaceFirst("(\\.ya?ml)?$", ".override$1"));
         if (Files.exists(override)) {
-            throw Setting.at(document)
+            throw DeclaredSetting.at(document)
                     .error("Compose merges it with " + override + "; assess the output of 'docker compose config'");
         }
         Map<String, YamlValue> services = YamlPath.entries(document, "services");
@@ -51,7 +51,7 @@ final class ComposeFile {
 
     private static void rejectIndirection(YamlValue owner, String key) {
         YamlPath.find(owner, key).ifPresent(value -> {
-            throw Setting.at(value)
+            throw DeclaredSetting.at(value)
                     .error("'" + key + "' is not supported; assess the output of 'docker compose config'");
         });
     }
@@ -59,22 +59,22 @@ final class ComposeFile {
     /** Returns whether another service waits for this one to end. A job may share all the variables of a node. */
     private static boolean isOneOffJob(String name, Collection<YamlValue> services) {
         return services.stream()
-                .anyMatch(other -> YamlPath.text(other, "depends_on", name, "condition")
-                        .equals("service_completed_successfully"));
+                .anyMatch(other ->
+                        YamlPath.text(other, "depends_on", name, "condition").equals("service_completed_successfully"));
     }
 
     private void readService(String name, YamlValue service, boolean oneOffJob) {
         if ((name + YamlPath.text(service, "extends", "service")).matches("(?i).*(kafka|broker|controller).*")) {
             rejectIndirection(service, "extends");
         }
-        Setting imageName =
-                YamlPath.find(service, "image").map(variables::interpolate).orElse(Setting.at(service));
+        DeclaredSetting imageName =
+                YamlPath.find(service, "image").map(variables::interpolate).orElse(DeclaredSetting.at(service));
         KafkaImage image = KafkaImage.of(imageName.value());
-        Setting command = command(service);
+        DeclaredSetting command = command(service);
         readTopics(command);
 
-        Map<String, Setting> settings = new LinkedHashMap<>(mountedProperties(service, image));
-        Map<String, Setting> environment = environment(service, image);
+        Map<String, DeclaredSetting> settings = new LinkedHashMap<>(mountedProperties(service, image));
+        Map<String, DeclaredSetting> environment = environment(service, image);
         environment.forEach((variable, value) -> image.settingOf(variable).ifPresent(key -> settings.put(key, value)));
         settings.putAll(assignments(command, "--override"));
         boolean configured = settings.keySet().stream()
@@ -102,7 +102,7 @@ final class ComposeFile {
         if (!command.value().isEmpty()) {
             deployment.notes.assumed("the commands of the nodes change no setting, except with --override");
         }
-        addNode(Node.of(settings, service.location()), Setting.at(service));
+        addNode(Node.of(settings, service.location()), DeclaredSetting.at(service));
         if (imageName.value().matches(".*:[^/]*\\$\\{.*")) {
             deployment.versions.add(imageName);
         } else {
@@ -111,7 +111,7 @@ final class ComposeFile {
     }
 
     /** Takes the weakest {@code acks} of the applications, such as {@code SPRING_KAFKA_PRODUCER_ACKS}. */
-    private void readClientVariable(String variable, Setting value) {
+    private void readClientVariable(String variable, DeclaredSetting value) {
         if (variable.matches("(?i)[\\w.-]*[._]acks")
                 && value.resolved(variable).value().matches("[01]")) {
             deployment.producer.merge("acks", value, (one, other) -> one.value().equals("0") ? one : other);
@@ -119,9 +119,9 @@ final class ComposeFile {
         }
     }
 
-    private void addNode(Node node, Setting service) {
+    private void addNode(Node node, DeclaredSetting service) {
         node.find("node.id").ifPresent(id -> {
-            Setting other = nodeIds.put(id.value(), service);
+            DeclaredSetting other = nodeIds.put(id.value(), service);
             if (other != null) {
                 throw service.error("the node at " + other.origin() + " has the id " + id.value()
                         + " too; assess one cluster at a time");
@@ -130,10 +130,11 @@ final class ComposeFile {
         deployment.nodes.add(node);
     }
 
-    private Map<String, Setting> environment(YamlValue service, KafkaImage image) {
-        Map<String, Setting> environment = new LinkedHashMap<>();
+    private Map<String, DeclaredSetting> environment(YamlValue service, KafkaImage image) {
+        Map<String, DeclaredSetting> environment = new LinkedHashMap<>();
         for (YamlValue entry : YamlPath.items(service, "env_file")) {
-            Setting path = variables.interpolate(YamlPath.find(entry, "path").orElse(entry));
+            DeclaredSetting path =
+                    variables.interpolate(YamlPath.find(entry, "path").orElse(entry));
             Path named = file.resolveSibling(path.value());
             if (Files.isRegularFile(named)) {
                 ComposeVariables.readEnvFile(named)
@@ -150,7 +151,7 @@ final class ComposeFile {
                             variables.interpolate(
                                     YamlPath.isNull(value) && !value.is("")
                                             ? inherited(name, value)
-                                            : Setting.of(value))));
+                                            : DeclaredSetting.of(value))));
             return environment;
         }
         for (YamlValue item : YamlPath.items(service, "environment")) {
@@ -158,26 +159,28 @@ final class ComposeFile {
             environment.put(
                     parts[0].strip(),
                     variables.interpolate(
-                            parts.length == 2 ? Setting.of(item).withValue(parts[1]) : inherited(parts[0], item)));
+                            parts.length == 2
+                                    ? DeclaredSetting.of(item).withValue(parts[1])
+                                    : inherited(parts[0], item)));
         }
         return environment;
     }
 
     /** A variable without a value gets that of Compose's own environment. */
-    private static Setting inherited(String name, YamlValue at) {
-        return Setting.at(at).withValue("${" + name + "}");
+    private static DeclaredSetting inherited(String name, YamlValue at) {
+        return DeclaredSetting.at(at).withValue("${" + name + "}");
     }
 
     /** Returns the settings in a mounted file of a node, such as {@code ./server.properties:/etc/kafka/server.properties}. */
-    private Map<String, Setting> mountedProperties(YamlValue service, KafkaImage image) {
+    private Map<String, DeclaredSetting> mountedProperties(YamlValue service, KafkaImage image) {
         for (YamlValue volume : YamlPath.items(service, "volumes")) {
-            Setting mount = variables.interpolate(YamlPath.find(volume, "source")
+            DeclaredSetting mount = variables.interpolate(YamlPath.find(volume, "source")
                     .or(() -> YamlPath.find(volume, "target"))
                     .orElse(volume));
             String source = mount.value().split(":", 2)[0];
             Path named = file.resolveSibling(source);
             if (source.endsWith(".properties") && Files.isRegularFile(named)) {
-                Map<String, Setting> settings =
+                Map<String, DeclaredSetting> settings =
                         PropertiesFiles.parse(named.normalize().toString(), ConfigurationFiles.text(named));
                 if (settings.keySet().stream().anyMatch(PropertiesFiles::configuresNode)) {
                     return settings;
@@ -196,16 +199,17 @@ final class ComposeFile {
     }
 
     /** Returns the entry point and the command as one text. */
-    private Setting command(YamlValue service) {
-        List<Setting> words = Stream.of("entrypoint", "command")
+    private DeclaredSetting command(YamlValue service) {
+        List<DeclaredSetting> words = Stream.of("entrypoint", "command")
                 .flatMap(key -> YamlPath.items(service, key).stream())
                 .map(variables::interpolate)
                 .toList();
-        String text = words.stream().map(Setting::value).collect(Collectors.joining(" "));
-        return (words.isEmpty() ? Setting.at(service) : words.get(0)).withValue(text.replaceAll("\\\\\\s", " "));
+        String text = words.stream().map(DeclaredSetting::value).collect(Collectors.joining(" "));
+        return (words.isEmpty() ? DeclaredSetting.at(service) : words.get(0))
+                .withValue(text.replaceAll("\\\\\\s", " "));
     }
 
-    private void readTopics(Setting command) {
+    private void readTopics(DeclaredSetting command) {
         if (command.value().matches("(?s).*kafka-configs.*--alter.*")) {
             throw command.error("Sunder does not follow changes with kafka-configs; write the settings into the"
                     + " variables of the nodes, or into 'kafka-topics --create --config'");
@@ -215,7 +219,7 @@ final class ComposeFile {
         }
         Matcher create = CREATE_TOPIC.matcher(command.value());
         while (create.find()) {
-            Setting call = command.withValue(create.group());
+            DeclaredSetting call = command.withValue(create.group());
             arguments(call, "--topic")
                     .findFirst()
                     .map(name -> name.value().contains("${")
@@ -226,8 +230,8 @@ final class ComposeFile {
         }
     }
 
-    private static Map<String, Setting> assignments(Setting command, String option) {
-        Map<String, Setting> settings = new LinkedHashMap<>();
+    private static Map<String, DeclaredSetting> assignments(DeclaredSetting command, String option) {
+        Map<String, DeclaredSetting> settings = new LinkedHashMap<>();
         arguments(command, option)
                 .map(argument -> argument.value().split("=", 2))
                 .filter(parts -> parts.length == 2)
@@ -235,7 +239,7 @@ final class ComposeFile {
         return settings;
     }
 
-    private static Stream<Setting> arguments(Setting command, String option) {
+    private static Stream<DeclaredSetting> arguments(DeclaredSetting command, String option) {
         return Pattern.compile(option + "[=\\s]+[\"']?([^\\s\"']+)")
                 .matcher(command.value())
                 .results()

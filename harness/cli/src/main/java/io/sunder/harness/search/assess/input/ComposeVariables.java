@@ -30,31 +30,31 @@ final class ComposeVariables {
 
     private static final int MAX_NESTING = 5;
 
-    private final Map<String, Setting> values;
+    private final Map<String, DeclaredSetting> values;
 
     ComposeVariables(Path composeFile) {
         Path file = composeFile.resolveSibling(".env");
         this.values = Files.isRegularFile(file) ? readEnvFile(file) : Map.of();
     }
 
-    static Map<String, Setting> readEnvFile(Path file) {
-        Map<String, Setting> variables = new LinkedHashMap<>();
+    static Map<String, DeclaredSetting> readEnvFile(Path file) {
+        Map<String, DeclaredSetting> variables = new LinkedHashMap<>();
         List<String> lines = ScenarioFile.text(file).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             Matcher line = ASSIGNMENT.matcher(lines.get(i));
             if (line.matches()) {
                 String value = line.group(line.group(2) != null ? 2 : line.group(3) != null ? 3 : 4);
-                variables.put(line.group(1), new Setting(value, file + ":" + (i + 1)));
+                variables.put(line.group(1), new DeclaredSetting(value, file + ":" + (i + 1)));
             }
         }
         return variables;
     }
 
-    Setting interpolate(YamlValue value) {
-        return interpolate(Setting.of(value));
+    DeclaredSetting interpolate(YamlValue value) {
+        return interpolate(DeclaredSetting.of(value));
     }
 
-    Setting interpolate(Setting setting) {
+    DeclaredSetting interpolate(DeclaredSetting setting) {
         // An escaped dollar sign belongs to a shell inside the container, whose variables are unknown.
         String text = setting.value().replaceAll("\\$\\$\\{?(\\w*)}?", ESCAPED + "{$1}");
         for (int depth = 0; depth < MAX_NESTING; depth++) {
@@ -65,7 +65,7 @@ final class ComposeVariables {
 
     private String valueOf(MatchResult reference) {
         String name = reference.group(reference.group(1) != null ? 1 : 5);
-        Setting known = values.get(name);
+        DeclaredSetting known = values.get(name);
         String operator = String.valueOf(reference.group(3));
         if (known != null && !(known.value().isEmpty() && ":".equals(reference.group(2)))) {
             return operator.equals("+") ? reference.group(4) : known.value();

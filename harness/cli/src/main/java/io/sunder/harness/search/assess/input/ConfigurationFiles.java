@@ -38,7 +38,7 @@ public final class ConfigurationFiles {
      * @throws ScenarioException with the file, the line and a remedy, if they cannot be tested
      */
     public static Configuration read(List<Path> files, Optional<String> target) {
-        Deployment deployment = new Deployment();
+        DeclaredCluster deployment = new DeclaredCluster();
         StrimziResources strimzi = new StrimziResources(deployment);
         PropertiesFiles properties = new PropertiesFiles(deployment);
         for (Path file : files) {
@@ -76,7 +76,7 @@ public final class ConfigurationFiles {
         }
     }
 
-    private static void finish(Deployment deployment, Runnable reader, List<Path> files) {
+    private static void finish(DeclaredCluster deployment, Runnable reader, List<Path> files) {
         int before = deployment.nodes.size();
         reader.run();
         if (before > 0 && deployment.nodes.size() > before) {

@@ -9,8 +9,8 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.harness.search.assess.input.Deployment.Node;
-import io.sunder.harness.search.assess.input.Deployment.Topic;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Topic;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Scales a {@link Deployment} down to a scenario that has the same failure modes. Not thread-safe. */
+/** Scales a {@link DeclaredCluster} down to a scenario that has the same failure modes. Not thread-safe. */
 final class DeploymentScenario {
 
     private static final String EMPTY = """
@@ -44,7 +44,7 @@ final class DeploymentScenario {
     private static final List<String> DECISIVE =
             List.of("min.insync.replicas", "unclean.leader.election.enable", "flush.messages");
 
-    private final Deployment deployment;
+    private final DeclaredCluster deployment;
     private final String source;
     private final Notes notes;
     private final Map<String, String> origins = new HashMap<>();
@@ -52,7 +52,7 @@ final class DeploymentScenario {
     private final List<Node> controllers;
 
     /** {@code source} names the files in an error that has no line. */
-    DeploymentScenario(Deployment deployment, String source) {
+    DeploymentScenario(DeclaredCluster deployment, String source) {
         this.deployment = deployment;
         this.source = source;
         this.notes = deployment.notes;
@@ -125,14 +125,15 @@ final class DeploymentScenario {
                 .orElse(cluster);
     }
 
-    private Map<String, Setting> tested(Map<String, Setting> settings, KafkaDefinitions known) {
-        Map<String, Setting> tested = SettingFilter.tested(settings, known, notes);
+    private Map<String, DeclaredSetting> tested(Map<String, DeclaredSetting> settings, KafkaDefinitions known) {
+        Map<String, DeclaredSetting> tested = SettingFilter.tested(settings, known, notes);
         tested.forEach((name, setting) -> origins.putIfAbsent(name, setting.origin()));
         return tested;
     }
 
-    private Map<String, String> client(Map<String, Setting> settings, KafkaDefinitions known, ConfigDef definition) {
-        Map<String, Setting> tested = tested(settings, known);
+    private Map<String, String> client(
+            Map<String, DeclaredSetting> settings, KafkaDefinitions known, ConfigDef definition) {
+        Map<String, DeclaredSetting> tested = tested(settings, known);
         tested.forEach((name, setting) -> new ConfigDef()
                 .define(definition.configKeys().get(name)).validate(Map.of(name, setting.value())).stream()
                         .flatMap(checked -> checked.errorMessages().stream())
@@ -189,7 +190,7 @@ final class DeploymentScenario {
         return List.copyOf(byKind.values());
     }
 
-    private int replicas(Setting setting) {
+    private int replicas(DeclaredSetting setting) {
         int count = setting.count("the replication factor");
         if (count < 1 || count > brokers.size()) {
             throw setting.error("a replication factor of " + count + " needs as many brokers, but the files have "
@@ -281,7 +282,7 @@ final class DeploymentScenario {
     }
 
     private void fitOffsetsTopic(Map<String, String> values, int available, boolean broker) {
-        int replicas = new Setting(
+        int replicas = new DeclaredSetting(
                         values.getOrDefault(OFFSETS_REPLICAS, "3"), origins.getOrDefault(OFFSETS_REPLICAS, ""))
                 .count(OFFSETS_REPLICAS);
         if (replicas > available) {

@@ -2,7 +2,7 @@ package io.sunder.harness.search.assess.input;
 
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.io.yaml.ScenarioException;
-import io.sunder.harness.search.assess.input.Deployment.Node;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -22,16 +22,16 @@ final class PropertiesFiles {
     /** The endings of the names that other libraries and frameworks give to the settings that decide a loss. */
     private static final String DECISIVE = "(?i).*[._-](acks|enable[._-]idempotence|min[._-]insync[._-]replicas)";
 
-    private final Deployment deployment;
+    private final DeclaredCluster deployment;
     private final List<Node> nodes = new ArrayList<>();
 
-    PropertiesFiles(Deployment deployment) {
+    PropertiesFiles(DeclaredCluster deployment) {
         this.deployment = deployment;
     }
 
     /** Returns the properties in a text, each with its line. The last one of a name counts, as in Kafka. */
-    static Map<String, Setting> parse(String file, String text) {
-        Map<String, Setting> settings = new LinkedHashMap<>();
+    static Map<String, DeclaredSetting> parse(String file, String text) {
+        Map<String, DeclaredSetting> settings = new LinkedHashMap<>();
         List<String> lines = text.lines().toList();
         int next = 0;
         while (next < lines.size()) {
@@ -47,7 +47,8 @@ final class PropertiesFiles {
             } catch (IOException | IllegalArgumentException e) {
                 throw new ScenarioException(origin, "not a property: " + e.getMessage());
             }
-            one.stringPropertyNames().forEach(name -> settings.put(name, new Setting(one.getProperty(name), origin)));
+            one.stringPropertyNames()
+                    .forEach(name -> settings.put(name, new DeclaredSetting(one.getProperty(name), origin)));
         }
         return settings;
     }
@@ -62,7 +63,7 @@ final class PropertiesFiles {
 
     /** Adds a file, and returns false if it has no setting of Kafka. */
     boolean add(String file, String text) {
-        Map<String, Setting> settings = parse(file, text);
+        Map<String, DeclaredSetting> settings = parse(file, text);
         if (settings.keySet().stream().anyMatch(PropertiesFiles::configuresNode)) {
             nodes.add(Node.of(settings, file + ":1"));
             return true;
@@ -103,8 +104,8 @@ final class PropertiesFiles {
         return true;
     }
 
-    private static void put(Map<String, Setting> client, String name, Setting setting) {
-        Setting other = client.put(name, setting);
+    private static void put(Map<String, DeclaredSetting> client, String name, DeclaredSetting setting) {
+        DeclaredSetting other = client.put(name, setting);
         if (other != null && !other.value().equals(setting.value())) {
             throw setting.error(name + " has another value at " + other.origin() + "; assess one client at a time");
         }

@@ -14,14 +14,14 @@ final class Releases {
     private Releases() {}
 
     /** Returns a target, such as {@code kafka:4.1.0}. */
-    static String target(List<Setting> versions, Notes notes) {
+    static String target(List<DeclaredSetting> versions, Notes notes) {
         if (versions.isEmpty()) {
             notes.assumed("Kafka " + ApacheKafka.DEFAULT_VERSION
                     + ", since no file names a release; choose yours with --target");
             return "kafka:" + ApacheKafka.DEFAULT_VERSION;
         }
-        Setting first = versions.get(0).resolved("the version");
-        for (Setting other : versions) {
+        DeclaredSetting first = versions.get(0).resolved("the version");
+        for (DeclaredSetting other : versions) {
             if (!other.value().equals(first.value())) {
                 throw other.error("this node has another release than the one at " + first.origin()
                         + "; choose one with --target");

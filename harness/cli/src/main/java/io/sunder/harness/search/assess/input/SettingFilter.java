@@ -46,8 +46,9 @@ final class SettingFilter {
     private SettingFilter() {}
 
     /** Returns the settings to test, and notes the others. Throws a ScenarioException if one has no usable value. */
-    static Map<String, Setting> tested(Map<String, Setting> settings, KafkaDefinitions known, Notes notes) {
-        Map<String, Setting> tested = new LinkedHashMap<>();
+    static Map<String, DeclaredSetting> tested(
+            Map<String, DeclaredSetting> settings, KafkaDefinitions known, Notes notes) {
+        Map<String, DeclaredSetting> tested = new LinkedHashMap<>();
         settings.forEach((name, setting) -> whyIgnored(name, setting, known)
                 .ifPresentOrElse(reason -> notes.ignored(printable(name), reason), () -> tested.put(name, setting)));
         return tested;
@@ -58,7 +59,7 @@ final class SettingFilter {
         return name.matches("[a-z0-9_-]+(\\.[A-Za-z0-9_-]+)+|[a-z]{1,12}") ? name : "a malformed name";
     }
 
-    private static Optional<String> whyIgnored(String name, Setting setting, KafkaDefinitions known) {
+    private static Optional<String> whyIgnored(String name, DeclaredSetting setting, KafkaDefinitions known) {
         if (ClusterSpec.isReserved(name)) {
             return Optional.of(EXCLUSIONS.get(1).reason);
         }
@@ -93,7 +94,7 @@ final class SettingFilter {
                 : !name.equals("acks") || value.matches("all|-1|0|1");
     }
 
-    static Map<String, String> values(Map<String, Setting> settings) {
+    static Map<String, String> values(Map<String, DeclaredSetting> settings) {
         Map<String, String> values = new TreeMap<>();
         settings.forEach((name, setting) -> values.put(name, setting.value()));
         return values;

@@ -1,8 +1,8 @@
 package io.sunder.harness.search.assess.input;
 
 import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.harness.search.assess.input.Deployment.Node;
-import io.sunder.harness.search.assess.input.Deployment.Topic;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
+import io.sunder.harness.search.assess.input.DeclaredCluster.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +18,12 @@ final class StrimziResources {
     private static final List<String> USUAL_ZONES = List.of("zone-a", "zone-b", "zone-c");
     private static final int MAX_POOL_SIZE = 1_000;
 
-    private final Deployment deployment;
+    private final DeclaredCluster deployment;
     private final List<YamlValue> clusters = new ArrayList<>();
     private final List<YamlValue> pools = new ArrayList<>();
     private final List<YamlValue> topics = new ArrayList<>();
 
-    StrimziResources(Deployment deployment) {
+    StrimziResources(DeclaredCluster deployment) {
         this.deployment = deployment;
     }
 
@@ -51,19 +51,20 @@ final class StrimziResources {
     /** Adds the nodes and topics of all resources. */
     void finish() {
         if (clusters.size() > 1) {
-            throw Setting.at(clusters.get(1))
+            throw DeclaredSetting.at(clusters.get(1))
                     .error("another Kafka is at " + clusters.get(0).location() + "; assess one cluster at a time");
         } else if (clusters.isEmpty() && !pools.isEmpty()) {
-            throw Setting.at(pools.get(0)).error("this node pool has no Kafka resource; add the file that has it");
+            throw DeclaredSetting.at(pools.get(0))
+                    .error("this node pool has no Kafka resource; add the file that has it");
         }
         clusters.forEach(this::addCluster);
         for (YamlValue topic : topics.stream().filter(this::belongsToCluster).toList()) {
             YamlValue name = YamlPath.find(topic, "spec", "topicName")
                     .or(() -> YamlPath.find(topic, "metadata", "name"))
-                    .orElseThrow(() -> Setting.at(topic).error("this topic has no metadata.name"));
+                    .orElseThrow(() -> DeclaredSetting.at(topic).error("this topic has no metadata.name"));
             deployment.topics.add(new Topic(
-                    Setting.of(name),
-                    YamlPath.find(topic, "spec", "replicas").map(Setting::of),
+                    DeclaredSetting.of(name),
+                    YamlPath.find(topic, "spec", "replicas").map(DeclaredSetting::of),
                     settings(YamlPath.entries(topic, "spec", "config"))));
         }
     }
@@ -73,7 +74,7 @@ final class StrimziResources {
         if (label.isEmpty() || clusters.isEmpty() || label.equals(YamlPath.text(clusters.get(0), "metadata", "name"))) {
             return true;
         }
-        throw Setting.at(resource)
+        throw DeclaredSetting.at(resource)
                 .error("this resource belongs to the cluster '" + label + "', unlike the Kafka at "
                         + clusters.get(0).location() + "; assess one cluster at a time");
     }
@@ -82,13 +83,16 @@ final class StrimziResources {
         String kraft = YamlPath.text(cluster, "metadata", "annotations", "strimzi.io/kraft");
         Optional<YamlValue> zooKeeper = YamlPath.find(cluster, "spec", "zookeeper");
         if (zooKeeper.isPresent() && !kraft.equals("enabled")) {
-            throw Deployment.usesZooKeeper(zooKeeper.get().location());
+            throw DeclaredCluster.usesZooKeeper(zooKeeper.get().location());
         } else if (pools.isEmpty()) {
-            throw Setting.at(cluster).error("this cluster has no KafkaNodePool; add the file that has its pools");
+            throw DeclaredSetting.at(cluster)
+                    .error("this cluster has no KafkaNodePool; add the file that has its pools");
         }
-        YamlPath.find(cluster, "spec", "kafka", "version").map(Setting::of).ifPresent(deployment.versions::add);
+        YamlPath.find(cluster, "spec", "kafka", "version")
+                .map(DeclaredSetting::of)
+                .ifPresent(deployment.versions::add);
         deployment.metadataVersion =
-                YamlPath.find(cluster, "spec", "kafka", "metadataVersion").map(Setting::of);
+                YamlPath.find(cluster, "spec", "kafka", "metadataVersion").map(DeclaredSetting::of);
         pools.stream().filter(this::belongsToCluster).forEach(pool -> addPool(pool, cluster));
     }
 
@@ -97,15 +101,15 @@ final class StrimziResources {
                 .map(YamlValue::text)
                 .toList();
         if (roles.isEmpty() || !List.of("broker", "controller").containsAll(roles)) {
-            throw Setting.at(pool).error("this pool's spec.roles must be broker, controller or both");
+            throw DeclaredSetting.at(pool).error("this pool's spec.roles must be broker, controller or both");
         }
         int count = YamlPath.find(pool, "spec", "replicas")
                 .map(replicas -> replicas.integer(0, MAX_POOL_SIZE))
-                .orElseThrow(() -> Setting.at(pool).error("this pool has no spec.replicas"));
+                .orElseThrow(() -> DeclaredSetting.at(pool).error("this pool has no spec.replicas"));
         boolean ephemeral = isEphemeral(pool);
-        List<Setting> zones = zones(pool, cluster);
+        List<DeclaredSetting> zones = zones(pool, cluster);
         for (int i = 0; i < count; i++) {
-            Map<String, Setting> settings = settings(YamlPath.entries(cluster, "spec", "kafka", "config"));
+            Map<String, DeclaredSetting> settings = settings(YamlPath.entries(cluster, "spec", "kafka", "config"));
             if (!zones.isEmpty() && roles.contains("broker")) {
                 int brokers = Math.toIntExact(
                         deployment.nodes.stream().filter(Node::broker).count());
@@ -126,13 +130,13 @@ final class StrimziResources {
     }
 
     /** Returns the zones of a pool; none unless the cluster is aware of racks. Only a node affinity names them. */
-    private List<Setting> zones(YamlValue pool, YamlValue cluster) {
+    private List<DeclaredSetting> zones(YamlValue pool, YamlValue cluster) {
         Optional<YamlValue> rack = YamlPath.find(cluster, "spec", "kafka", "rack");
         if (rack.isEmpty()) {
             return List.of();
         }
         String key = YamlPath.text(rack.get(), "topologyKey");
-        List<Setting> named = YamlPath.find(pool, "spec", "template", "pod")
+        List<DeclaredSetting> named = YamlPath.find(pool, "spec", "template", "pod")
                 .or(() -> YamlPath.find(cluster, "spec", "kafka", "template", "pod"))
                 .stream()
                 .flatMap(pod -> YamlPath.items(
@@ -146,18 +150,20 @@ final class StrimziResources {
                 .filter(match -> YamlPath.text(match, "key").equals(key)
                         && YamlPath.text(match, "operator").equals("In"))
                 .flatMap(match -> YamlPath.items(match, "values").stream())
-                .map(Setting::of)
+                .map(DeclaredSetting::of)
                 .toList();
         if (!named.isEmpty()) {
             return named;
         }
         deployment.notes.assumed("the nodes are spread over three zones; a node affinity can name others");
-        return USUAL_ZONES.stream().map(Setting.at(rack.get())::withValue).toList();
+        return USUAL_ZONES.stream()
+                .map(DeclaredSetting.at(rack.get())::withValue)
+                .toList();
     }
 
-    private static Map<String, Setting> settings(Map<String, YamlValue> config) {
-        Map<String, Setting> settings = new LinkedHashMap<>();
-        config.forEach((name, value) -> settings.put(name, Setting.of(value)));
+    private static Map<String, DeclaredSetting> settings(Map<String, YamlValue> config) {
+        Map<String, DeclaredSetting> settings = new LinkedHashMap<>();
+        config.forEach((name, value) -> settings.put(name, DeclaredSetting.of(value)));
         return settings;
     }
 }

@@ -8,27 +8,27 @@ import io.sunder.harness.io.yaml.YamlValue;
  *
  * @param origin its place, such as {@code server.properties:12}
  */
-record Setting(String value, String origin) {
+record DeclaredSetting(String value, String origin) {
 
-    Setting {
+    DeclaredSetting {
         value = value.strip();
     }
 
-    static Setting of(YamlValue value) {
-        return new Setting(value.text(), value.location());
+    static DeclaredSetting of(YamlValue value) {
+        return new DeclaredSetting(value.text(), value.location());
     }
 
     /** Returns an empty value at the place of another, which need not be a scalar. */
-    static Setting at(YamlValue value) {
-        return new Setting("", value.location());
+    static DeclaredSetting at(YamlValue value) {
+        return new DeclaredSetting("", value.location());
     }
 
-    Setting withValue(String other) {
-        return new Setting(other, origin);
+    DeclaredSetting withValue(String other) {
+        return new DeclaredSetting(other, origin);
     }
 
     /** Throws a {@link ScenarioException} if the value still refers to a variable. */
-    Setting resolved(String name) {
+    DeclaredSetting resolved(String name) {
         if (value.contains("${") || value.contains("{{")) {
             throw error(name + " depends on a variable that has no value; write the value into the file or, for"
                     + " Compose, assess the output of 'docker compose config'");

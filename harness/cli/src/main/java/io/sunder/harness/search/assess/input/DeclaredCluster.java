@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What the user's files say, in Kafka's names and before anything is assumed or scaled down. Not thread-safe. */
-final class Deployment {
+final class DeclaredCluster {
 
     /**
      * One process of Kafka.
      *
      * @param ephemeral whether it loses its disk when it is replaced
      */
-    record Node(boolean broker, boolean controller, boolean ephemeral, Map<String, Setting> settings) {
+    record Node(boolean broker, boolean controller, boolean ephemeral, Map<String, DeclaredSetting> settings) {
 
         /** Returns a node with the {@code process.roles} of its settings, which were found at {@code origin}. */
-        static Node of(Map<String, Setting> settings, String origin) {
-            Setting roles = settings.get("process.roles");
+        static Node of(Map<String, DeclaredSetting> settings, String origin) {
+            DeclaredSetting roles = settings.get("process.roles");
             if (roles == null || roles.value().isEmpty()) {
-                Setting zooKeeper = settings.get("zookeeper.connect");
+                DeclaredSetting zooKeeper = settings.get("zookeeper.connect");
                 throw zooKeeper != null
                         ? usesZooKeeper(zooKeeper.origin())
                         : new ScenarioException(
@@ -34,23 +34,23 @@ final class Deployment {
             return new Node(names.contains("broker"), names.contains("controller"), false, settings);
         }
 
-        Optional<Setting> find(String name) {
+        Optional<DeclaredSetting> find(String name) {
             return Optional.ofNullable(settings.get(name));
         }
     }
 
     /** A topic. Without {@code replicas}, it has the cluster's default. */
-    record Topic(Setting name, Optional<Setting> replicas, Map<String, Setting> config) {}
+    record Topic(DeclaredSetting name, Optional<DeclaredSetting> replicas, Map<String, DeclaredSetting> config) {}
 
     final List<Node> nodes = new ArrayList<>();
     final List<Topic> topics = new ArrayList<>();
-    final Map<String, Setting> producer = new LinkedHashMap<>();
-    final Map<String, Setting> consumer = new LinkedHashMap<>();
+    final Map<String, DeclaredSetting> producer = new LinkedHashMap<>();
+    final Map<String, DeclaredSetting> consumer = new LinkedHashMap<>();
 
     /** The versions that the files name, such as {@code 4.1.0} or {@code 3.6}. */
-    final List<Setting> versions = new ArrayList<>();
+    final List<DeclaredSetting> versions = new ArrayList<>();
 
-    Optional<Setting> metadataVersion = Optional.empty();
+    Optional<DeclaredSetting> metadataVersion = Optional.empty();
 
     final Notes notes = new Notes();
 
