@@ -1,8 +1,8 @@
 package io.sunder.broker.network;
 
 import io.sunder.broker.replica.BrokerNode;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.MetadataImage;
-import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.Replicas;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -72,8 +72,8 @@ public final class BrokerCore {
     }
 
     /** Returns the local replica of a partition if it is the leader. */
-    public Optional<Partition> leaderPartition(TopicPartition id) {
-        return replicas().partition(id).filter(Partition::isLeader);
+    public Optional<LocalPartition> leaderPartition(TopicPartition id) {
+        return replicas().partition(id).filter(LocalPartition::isLeader);
     }
 
     /** Returns the error for a request to a partition that this broker does not lead. */

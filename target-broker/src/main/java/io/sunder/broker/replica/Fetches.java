@@ -45,12 +45,12 @@ final class Fetches {
     }
 
     private final BrokerContext context;
-    private final Map<TopicPartition, Partition> partitions;
+    private final Map<TopicPartition, LocalPartition> partitions;
     private final Map<TopicPartition, Set<DelayedFetch>> watched = new HashMap<>();
     private final PriorityQueue<DelayedFetch> byDeadline =
             new PriorityQueue<>(Comparator.comparingLong(w -> w.deadlineMs));
 
-    Fetches(BrokerContext context, Map<TopicPartition, Partition> partitions) {
+    Fetches(BrokerContext context, Map<TopicPartition, LocalPartition> partitions) {
         this.context = context;
         this.partitions = partitions;
     }
@@ -116,7 +116,7 @@ final class Fetches {
         long bytes = 0;
         boolean urgent = false;
         for (FetchCall.Part requested : call.partitions()) {
-            Partition partition = partitions.get(requested.id());
+            LocalPartition partition = partitions.get(requested.id());
             FetchReply.Part part = partition == null
                     ? FetchReply.Part.failed(requested.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION)
                     : read(partition, call, requested, bytes, firstAttempt);
@@ -128,7 +128,7 @@ final class Fetches {
     }
 
     private FetchReply.Part read(
-            Partition partition, FetchCall call, FetchCall.Part requested, long bytesRead, boolean firstAttempt) {
+            LocalPartition partition, FetchCall call, FetchCall.Part requested, long bytesRead, boolean firstAttempt) {
         ReplicaLog log = partition.log();
         Errors error = validate(partition, call, requested);
         if (error != Errors.NONE) {
@@ -159,7 +159,7 @@ final class Fetches {
         return partitionResponse(partition, Errors.NONE, Optional.empty(), records);
     }
 
-    private Errors validate(Partition partition, FetchCall call, FetchCall.Part requested) {
+    private Errors validate(LocalPartition partition, FetchCall call, FetchCall.Part requested) {
         boolean checked = !call.fromFollower() || context.behaviour().fencesFollowers();
         Errors fenced = checked ? partition.checkCurrentLeaderEpoch(requested.leaderEpoch()) : Errors.NONE;
         if (fenced != Errors.NONE) {
@@ -194,7 +194,7 @@ final class Fetches {
     }
 
     /** Returns the read limit: the log end for followers, the local high watermark or LSO for consumers (KIP-392). */
-    private long maxReadableOffset(Partition partition, FetchCall call) {
+    private long maxReadableOffset(LocalPartition partition, FetchCall call) {
         long end = partition.log().endOffset();
         if (call.fromFollower()) {
             return end;
@@ -203,13 +203,13 @@ final class Fetches {
         return partition.leader().map(LeaderState::visibleEnd).orElse(known);
     }
 
-    private boolean throttled(Partition partition, FetchCall call) {
+    private boolean throttled(LocalPartition partition, FetchCall call) {
         return call.fromFollower()
                 && context.throttles().leader().shouldThrottle(partition.state(), call.replicaId(), context.nowMs());
     }
 
     private static FetchReply.Part partitionResponse(
-            Partition partition, Errors error, Optional<EpochEnd> diverging, LogSlice records) {
+            LocalPartition partition, Errors error, Optional<EpochEnd> diverging, LogSlice records) {
         return new FetchReply.Part(
                 partition.id(),
                 error,
@@ -222,7 +222,7 @@ final class Fetches {
     /** Records the bytes sent to a follower against the leader throttle. */
     private void recordSentBytes(FetchCall call, FetchReply reply) {
         for (FetchReply.Part part : reply.partitions()) {
-            Partition partition = partitions.get(part.id());
+            LocalPartition partition = partitions.get(part.id());
             if (partition != null && call.fromFollower() && partition.isLeader()) {
                 context.throttles()
                         .leader()

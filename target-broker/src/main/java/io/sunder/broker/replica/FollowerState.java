@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class FollowerState {
     private final BrokerContext context;
-    private final Partition partition;
+    private final LocalPartition partition;
     private final int leader;
     private final int epoch;
     private boolean needsEpochEndOffset;
@@ -31,7 +31,7 @@ final class FollowerState {
 
     /** If {@code needsEpochEndOffset} is true, the follower sends OffsetForLeaderEpoch before its first fetch. */
     FollowerState(
-            BrokerContext context, Partition partition, PartitionRegistration state, boolean needsEpochEndOffset) {
+            BrokerContext context, LocalPartition partition, PartitionRegistration state, boolean needsEpochEndOffset) {
         this.context = context;
         this.partition = partition;
         this.leader = state.leader();
@@ -79,9 +79,9 @@ final class FollowerState {
     }
 
     /** Returns the follower's own view of its lag. */
-    Partition.Lag lag() {
+    LocalPartition.Lag lag() {
         long records = Math.max(0, leaderHighWatermark - partition.log().endOffset());
-        return new Partition.Lag(context.brokerId(), records, context.nowMs() - lastCaughtUpMs);
+        return new LocalPartition.Lag(context.brokerId(), records, context.nowMs() - lastCaughtUpMs);
     }
 
     /** Builds the request for the end offset of the follower's latest epoch. */

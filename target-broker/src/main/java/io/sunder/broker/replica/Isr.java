@@ -17,13 +17,13 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class Isr {
     private final BrokerContext context;
-    private final Partition partition;
+    private final LocalPartition partition;
     private final LeaderState leader;
     private List<Integer> committed;
     private Optional<AlterIsr> proposed = Optional.empty();
     private boolean inFlight;
 
-    Isr(BrokerContext context, Partition partition, LeaderState leader, List<Integer> committed) {
+    Isr(BrokerContext context, LocalPartition partition, LeaderState leader, List<Integer> committed) {
         this.context = context;
         this.partition = partition;
         this.leader = leader;

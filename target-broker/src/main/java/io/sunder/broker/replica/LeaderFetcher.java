@@ -20,18 +20,18 @@ import org.apache.kafka.common.TopicPartition;
 final class LeaderFetcher {
     private final BrokerContext context;
     private final int leader;
-    private final Map<TopicPartition, Partition> partitions;
-    private final Map<TopicPartition, Partition> followed = new LinkedHashMap<>();
+    private final Map<TopicPartition, LocalPartition> partitions;
+    private final Map<TopicPartition, LocalPartition> followed = new LinkedHashMap<>();
     private boolean inFlight;
 
     /** {@code partitions} contains all partitions of the broker, not only those fetched from this leader. */
-    LeaderFetcher(BrokerContext context, int leader, Map<TopicPartition, Partition> partitions) {
+    LeaderFetcher(BrokerContext context, int leader, Map<TopicPartition, LocalPartition> partitions) {
         this.context = context;
         this.leader = leader;
         this.partitions = partitions;
     }
 
-    void add(Partition partition) {
+    void add(LocalPartition partition) {
         followed.putIfAbsent(partition.id(), partition);
     }
 
@@ -51,7 +51,7 @@ final class LeaderFetcher {
         List<EpochCall.Part> epochRequests = new ArrayList<>();
         List<FetchCall.Part> fetches = new ArrayList<>();
         boolean catchingUp = false;
-        for (Partition partition : followed.values()) {
+        for (LocalPartition partition : followed.values()) {
             FollowerState follower = partition.follower().orElseThrow();
             if (follower.paused()) {
                 continue;
@@ -126,13 +126,13 @@ final class LeaderFetcher {
     /** Returns the follower unless its leader or epoch has changed, because responses can be late (KAFKA-13207). */
     private Optional<FollowerState> currentFollower(TopicPartition id, int requestEpoch) {
         return Optional.ofNullable(followed.get(id))
-                .flatMap(Partition::follower)
+                .flatMap(LocalPartition::follower)
                 .filter(follower -> requestEpoch < 0 || follower.epoch() == requestEpoch);
     }
 
     private void processPartitionData(FetchCall.Part request, FetchReply.Part response) {
         Optional<FollowerState> follower = currentFollower(request.id(), request.leaderEpoch());
-        Partition partition = partitions.get(request.id());
+        LocalPartition partition = partitions.get(request.id());
         if (follower.isPresent()) {
             if (follower.get().processResponse(request, response)) {
                 // Move partitions that received records to the end, so that full responses do not starve the others.

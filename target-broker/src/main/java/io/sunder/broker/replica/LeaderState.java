@@ -20,7 +20,7 @@ final class LeaderState {
     private record DelayedOperation(long requiredOffset, long deadlineMs, Consumer<Errors> done) {}
 
     private final BrokerContext context;
-    private final Partition partition;
+    private final LocalPartition partition;
     private final int epoch;
     private final long startOffset;
     private final Isr isr;
@@ -29,7 +29,7 @@ final class LeaderState {
     private final List<DelayedOperation> deletions = new ArrayList<>();
     private long lastAcksOneEndOffset;
 
-    LeaderState(BrokerContext context, Partition partition, PartitionRegistration state) {
+    LeaderState(BrokerContext context, LocalPartition partition, PartitionRegistration state) {
         this.context = context;
         this.partition = partition;
         this.epoch = state.leaderEpoch();
@@ -150,7 +150,7 @@ final class LeaderState {
         complete(deletions, deletion -> deletion.deadlineMs() <= context.nowMs(), Errors.REQUEST_TIMED_OUT);
     }
 
-    /** See {@link Partition#deleteRecords}. */
+    /** See {@link LocalPartition#deleteRecords}. */
     void deleteRecords(long before, long deadlineMs, Consumer<Errors> done) {
         partition.log().advanceStartOffset(before, partition.highWatermark());
         deletions.add(new DelayedOperation(before, deadlineMs, done));
@@ -187,7 +187,7 @@ final class LeaderState {
         return partition.highWatermark();
     }
 
-    /** See {@link Partition#preferredReplica}. */
+    /** See {@link LocalPartition#preferredReplica}. */
     OptionalInt preferredReplica(String rack, long offset) {
         if (rack.isEmpty() || inRack(context.brokerId(), rack)) {
             return OptionalInt.empty();

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 public final class Replicas {
     private final BrokerContext context;
     private final ReplicaLogs logs;
-    private final Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
+    private final Map<TopicPartition, LocalPartition> partitions = new LinkedHashMap<>();
     private final Map<Integer, LeaderFetcher> fetchers = new TreeMap<>();
     private final Map<TopicPartition, Long> seenHighWatermarks = new HashMap<>();
     private final Fetches fetches;
@@ -76,7 +76,7 @@ public final class Replicas {
     }
 
     private void remove(TopicPartition id) {
-        Partition removed = partitions.remove(id);
+        LocalPartition removed = partitions.remove(id);
         seenHighWatermarks.remove(id);
         if (removed != null) {
             fetchers.values().forEach(fetcher -> fetcher.remove(id));
@@ -86,9 +86,9 @@ public final class Replicas {
     }
 
     private void update(TopicPartition id, PartitionRegistration state) {
-        Partition existing = partitions.get(id);
+        LocalPartition existing = partitions.get(id);
         if (existing == null) {
-            partitions.put(id, new Partition(context, state, logs.open(id), logs.checkpointedHighWatermark(id)));
+            partitions.put(id, new LocalPartition(context, state, logs.open(id), logs.checkpointedHighWatermark(id)));
         } else {
             existing.apply(state);
         }
@@ -96,7 +96,7 @@ public final class Replicas {
 
     /** Assigns a partition that may have changed to the right fetcher, and tries to complete its delayed fetches. */
     private void onPartitionChange(TopicPartition id) {
-        Partition partition = partitions.get(id);
+        LocalPartition partition = partitions.get(id);
         OptionalInt leader = partition == null ? OptionalInt.empty() : partition.followedLeaderId();
         for (Map.Entry<Integer, LeaderFetcher> entry : fetchers.entrySet()) {
             if (leader.isEmpty() || leader.getAsInt() != entry.getKey()) {
@@ -119,7 +119,7 @@ public final class Replicas {
      */
     public Optional<ReplicaLog.Appended> produce(
             TopicPartition id, LogSlice batch, boolean acksAll, int timeoutMs, Consumer<Errors> done) {
-        Partition partition = partitions.get(id);
+        LocalPartition partition = partitions.get(id);
         if (partition == null) {
             done.accept(
                     context.image().partition(id).isPresent()
@@ -144,7 +144,7 @@ public final class Replicas {
 
     /** Tries to complete delayed fetches if follower progress has raised the high watermark. */
     private void checkHighWatermark(TopicPartition id) {
-        Partition partition = partitions.get(id);
+        LocalPartition partition = partitions.get(id);
         if (partition != null) {
             Long before = seenHighWatermarks.put(id, partition.highWatermark());
             if (before == null || before != partition.highWatermark()) {
@@ -157,7 +157,7 @@ public final class Replicas {
     public EpochReply lastOffsetForLeaderEpoch(EpochCall call) {
         List<EpochReply.Part> responses = new ArrayList<>();
         for (EpochCall.Part request : call.partitions()) {
-            Partition partition = partitions.get(request.id());
+            LocalPartition partition = partitions.get(request.id());
             responses.add(
                     partition == null
                             ? new EpochReply.Part(request.id(), Errors.UNKNOWN_TOPIC_OR_PARTITION, EpochEnd.UNDEFINED)
@@ -168,7 +168,7 @@ public final class Replicas {
 
     /** Expires delayed operations, shrinks ISRs and resumes fetching. Call it at least twice per maximum lag time. */
     public void tick() {
-        for (Partition partition : partitions.values()) {
+        for (LocalPartition partition : partitions.values()) {
             partition.leader().ifPresent(LeaderState::tick);
             checkHighWatermark(partition.id());
         }
@@ -182,7 +182,7 @@ public final class Replicas {
         for (LeaderFetcher fetcher : fetchers.values()) {
             next = Math.min(next, fetcher.nextDeadlineMs());
         }
-        for (Partition partition : partitions.values()) {
+        for (LocalPartition partition : partitions.values()) {
             next = Math.min(
                     next, partition.leader().map(LeaderState::nextDeadlineMs).orElse(Long.MAX_VALUE));
         }
@@ -190,12 +190,12 @@ public final class Replicas {
     }
 
     /** Returns the local replica of a partition, if there is one. */
-    public Optional<Partition> partition(TopicPartition id) {
+    public Optional<LocalPartition> partition(TopicPartition id) {
         return Optional.ofNullable(partitions.get(id));
     }
 
     /** Returns all local replicas. */
-    public Collection<Partition> partitions() {
+    public Collection<LocalPartition> partitions() {
         return Collections.unmodifiableCollection(partitions.values());
     }
 

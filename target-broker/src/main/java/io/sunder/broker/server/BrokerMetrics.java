@@ -14,7 +14,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.BrokerState;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.ReplicaLog;
 import java.io.IOException;
@@ -110,11 +110,11 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
     /** Reads the gauges. Must run on the core thread. */
     private List<MetricSnapshot> state() {
         BrokerNode node = core.node();
-        Collection<Partition> replicas = node.replicas().partitions();
+        Collection<LocalPartition> replicas = node.replicas().partitions();
         long fencedBrokers = node.image().brokers().values().stream()
                 .filter(BrokerState::fenced)
                 .count();
-        long leaders = replicas.stream().filter(Partition::isLeader).count();
+        long leaders = replicas.stream().filter(LocalPartition::isLeader).count();
         long underReplicated = replicas.stream()
                 .filter(r -> r.isLeader()
                         && r.state().isr().size() < r.state().replicas().size())
@@ -137,7 +137,7 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         return snapshots;
     }
 
-    private static void addReplica(Gauges gauges, Partition replica) {
+    private static void addReplica(Gauges gauges, LocalPartition replica) {
         TopicPartition id = replica.id();
         ReplicaLog log = replica.log();
         PartitionRegistration state = replica.state();
@@ -148,7 +148,7 @@ final class BrokerMetrics implements MultiCollector, AutoCloseable {
         gauges.add("leader_epoch", "Current leader epoch of the replica", labels, state.leaderEpoch());
         gauges.add("isr_size", "Replicas in the ISR", labels, state.isr().size());
         String role = replica.isLeader() ? "leader" : "follower";
-        for (Partition.Lag lag : replica.lags()) {
+        for (LocalPartition.Lag lag : replica.lags()) {
             Labels follower = labels.merge(Labels.of("follower", Integer.toString(lag.replica()), "seen_by", role));
             gauges.add("follower_lag_records", "Records by which a follower lags", follower, lag.records());
             gauges.add("follower_lag_milliseconds", "Time since a follower was last caught up", follower, lag.ms());

@@ -6,7 +6,7 @@ import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.replica.BrokerState;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.PartitionRegistration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -229,7 +229,7 @@ record DescribeHandlers(BrokerCore core, LogDirectory directory, Map<String, Str
     private DescribeLogDirsPartition partition(PartitionLog log) {
         long highWatermark = core.replicas()
                 .partition(log.topicPartition())
-                .map(Partition::highWatermark)
+                .map(LocalPartition::highWatermark)
                 .orElse(0L);
         return new DescribeLogDirsPartition()
                 .setPartitionIndex(log.topicPartition().partition())

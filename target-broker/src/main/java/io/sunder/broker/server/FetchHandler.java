@@ -5,7 +5,7 @@ import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
 import io.sunder.broker.network.RequestHandler;
 import io.sunder.broker.replica.LeaderEpochs.EpochEnd;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.Peers.FetchReply;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ record FetchHandler(BrokerCore core, int maxBytes, boolean rackAware, BrokerMetr
         if (!rackAware || request.isFromFollower() || request.rackId().isEmpty()) {
             return false;
         }
-        Partition partition = core.replicas().partition(id).orElse(null);
+        LocalPartition partition = core.replicas().partition(id).orElse(null);
         if (partition == null) {
             return false;
         }

@@ -2,7 +2,7 @@ package io.sunder.broker.server;
 
 import io.sunder.broker.log.LogDirectory;
 import io.sunder.broker.network.BrokerCore;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -75,7 +75,7 @@ final class Housekeeping implements AutoCloseable {
         try {
             return core.thread()
                     .submit(() -> core.replicas().partitions().stream()
-                            .collect(Collectors.toMap(Partition::id, Partition::highWatermark)))
+                            .collect(Collectors.toMap(LocalPartition::id, LocalPartition::highWatermark)))
                     .toCompletableFuture()
                     .get(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

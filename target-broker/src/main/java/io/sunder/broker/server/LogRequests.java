@@ -3,7 +3,7 @@ package io.sunder.broker.server;
 import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,14 +44,14 @@ record LogRequests(BrokerCore core) {
 
     private CompletionStage<DeleteRecordsPartitionResult> delete(TopicPartition id, long offset, int timeoutMs) {
         CompletableFuture<Errors> done = new CompletableFuture<>();
-        Optional<Partition> leader = core.leaderPartition(id);
+        Optional<LocalPartition> leader = core.leaderPartition(id);
         if (leader.isEmpty()) {
             done.complete(core.notLeaderError(id));
         } else if (logOf(leader.get()).config().cleanup().compacts()
                 && !logOf(leader.get()).config().cleanup().deletes()) {
             done.complete(Errors.POLICY_VIOLATION);
         } else {
-            Partition partition = leader.get();
+            LocalPartition partition = leader.get();
             long end = offset == DeleteRecordsRequest.HIGH_WATERMARK ? partition.highWatermark() : offset;
             partition.deleteRecords(end, timeoutMs, done::complete);
         }
@@ -62,7 +62,7 @@ record LogRequests(BrokerCore core) {
                         error == Errors.NONE ? leader.orElseThrow().log().startOffset() : -1));
     }
 
-    private static PartitionLog logOf(Partition partition) {
+    private static PartitionLog logOf(LocalPartition partition) {
         return (PartitionLog) partition.log();
     }
 
@@ -80,7 +80,7 @@ record LogRequests(BrokerCore core) {
 
     private PartitionResponse producers(TopicPartition id) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(id.partition());
-        Optional<Partition> replica = core.replicas().partition(id);
+        Optional<LocalPartition> replica = core.replicas().partition(id);
         if (replica.isEmpty()) {
             return response.setErrorCode(core.notLeaderError(id).code());
         }

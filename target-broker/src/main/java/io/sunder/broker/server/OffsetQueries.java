@@ -3,7 +3,7 @@ package io.sunder.broker.server;
 import io.sunder.broker.log.PartitionLog;
 import io.sunder.broker.network.BrokerCore;
 import io.sunder.broker.network.Call;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.Peers.EpochCall;
 import io.sunder.broker.replica.Peers.EpochReply;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ record OffsetQueries(BrokerCore core) {
         if (request.duplicatePartitions().contains(id)) {
             return response.setErrorCode(Errors.INVALID_REQUEST.code());
         }
-        Optional<Partition> partition = core.replicas().partition(id);
+        Optional<LocalPartition> partition = core.replicas().partition(id);
         if (partition.isEmpty()) {
             return response.setErrorCode(core.notLeaderError(id).code());
         }
@@ -66,7 +66,7 @@ record OffsetQueries(BrokerCore core) {
                                     ? ListOffsetsResponse.UNKNOWN_EPOCH
                                     : partition.get().state().leaderEpoch());
         }
-        Partition.ListedOffset latest = partition.get().latestOffset(requested.currentLeaderEpoch());
+        LocalPartition.ListedOffset latest = partition.get().latestOffset(requested.currentLeaderEpoch());
         boolean earliest = List.of(ListOffsetsRequest.EARLIEST_TIMESTAMP, ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP)
                 .contains(requested.timestamp());
         boolean offsetNotAvailable = latest.error() == Errors.OFFSET_NOT_AVAILABLE;
@@ -82,7 +82,10 @@ record OffsetQueries(BrokerCore core) {
     }
 
     private static ListOffsetsPartitionResponse offset(
-            Partition partition, long timestamp, Partition.ListedOffset latest, ListOffsetsPartitionResponse response) {
+            LocalPartition partition,
+            long timestamp,
+            LocalPartition.ListedOffset latest,
+            ListOffsetsPartitionResponse response) {
         PartitionLog log = (PartitionLog) partition.log();
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
             return response.setOffset(latest.offset()).setLeaderEpoch(latest.leaderEpoch());

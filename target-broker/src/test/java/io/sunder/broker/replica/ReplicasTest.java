@@ -112,7 +112,7 @@ class ReplicasTest {
         replicas.fetch(new FetchCall(follower, 10 + follower, maxWaitMs, 1, 10_000, List.of(part)), replies::add);
     }
 
-    private Partition led() {
+    private LocalPartition led() {
         return replicas.partition(LED).orElseThrow();
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.broker.sim;
 
 import io.sunder.broker.replica.BrokerState;
-import io.sunder.broker.replica.Partition;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ final class Oracle {
         world.state().ifPresent(this::checkState);
     }
 
-    private void checkReplica(SimBroker broker, Partition partition) {
+    private void checkReplica(SimBroker broker, LocalPartition partition) {
         SimLog log = broker.log();
         long highWatermark = Math.min(partition.highWatermark(), log.endOffset());
         if (partition.isLeader() && partition.state().leaderEpoch() == world.leaderEpoch()) {
@@ -97,7 +97,7 @@ final class Oracle {
         }
     }
 
-    private void checkFetchers(SimBroker broker, Partition partition) {
+    private void checkFetchers(SimBroker broker, LocalPartition partition) {
         int fetchers = broker.node().replicas().fetchersOf(partition.id());
         int expected = partition.followedLeaderId().isPresent() ? 1 : 0;
         if (fetchers != expected) {

@@ -4,8 +4,8 @@ import io.sunder.broker.replica.BrokerNode;
 import io.sunder.broker.replica.ControllerLink;
 import io.sunder.broker.replica.ControllerLink.Heartbeat;
 import io.sunder.broker.replica.ControllerLink.Registration;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.MetadataRecord;
-import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.Peers;
 import io.sunder.broker.replica.Peers.AlterIsr;
 import io.sunder.broker.replica.Peers.AlterIsrReply;
@@ -55,7 +55,7 @@ final class SimBroker {
         return node.orElseThrow();
     }
 
-    Optional<Partition> partition() {
+    Optional<LocalPartition> partition() {
         return node.flatMap(n -> n.replicas().partition(World.PARTITION));
     }
 

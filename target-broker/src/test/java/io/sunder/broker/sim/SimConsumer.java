@@ -2,7 +2,7 @@ package io.sunder.broker.sim;
 
 import static io.sunder.broker.sim.SimHistory.PARTITION;
 
-import io.sunder.broker.replica.Partition.ListedOffset;
+import io.sunder.broker.replica.LocalPartition.ListedOffset;
 import io.sunder.broker.sim.SimFetcher.Fetched;
 import io.sunder.broker.sim.SimNetwork.Kind;
 import io.sunder.histories.history.EventType;

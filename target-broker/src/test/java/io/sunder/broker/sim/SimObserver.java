@@ -1,7 +1,7 @@
 package io.sunder.broker.sim;
 
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.MetadataRecord;
-import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -194,12 +194,12 @@ final class SimObserver {
     /** Requests the log end offset and then the high watermark, so the two can come from different states. */
     private void pollReplica(SimBroker broker) {
         long requestEvent = history.nextEvent();
-        Supplier<Optional<Partition>> replica = () -> broker.partition().filter(partition -> broker.listening());
+        Supplier<Optional<LocalPartition>> replica = () -> broker.partition().filter(partition -> broker.listening());
         request(
                 broker.id(),
                 () -> replica.get()
                         .map(p -> new LogEnd(p.log().endOffset(), p.state().leaderEpoch())),
-                end -> request(broker.id(), () -> replica.get().map(Partition::highWatermark), highWatermark -> {
+                end -> request(broker.id(), () -> replica.get().map(LocalPartition::highWatermark), highWatermark -> {
                     String offsets = end.map(e -> ",\"leo\":" + Math.max(e.offset(), highWatermark.orElse(0L))
                                     + highWatermark
                                             .map(offset -> ",\"hw\":" + offset)

@@ -3,9 +3,9 @@ package io.sunder.broker.sim;
 import io.sunder.broker.controller.ControllerSettings;
 import io.sunder.broker.controller.ControllerSettings.LeaderRebalance;
 import io.sunder.broker.defect.Behaviour;
+import io.sunder.broker.replica.LocalPartition;
 import io.sunder.broker.replica.MetadataImage;
 import io.sunder.broker.replica.MetadataRecord;
-import io.sunder.broker.replica.Partition;
 import io.sunder.broker.replica.PartitionRegistration;
 import io.sunder.broker.replica.Peers.FetchCall;
 import io.sunder.broker.replica.ReplicaLog;
@@ -150,7 +150,7 @@ final class World {
     /** Returns the live replica that considers itself the leader in the newest epoch. */
     Optional<SimBroker> leader() {
         return brokers.values().stream()
-                .filter(b -> b.partition().filter(Partition::isLeader).isPresent())
+                .filter(b -> b.partition().filter(LocalPartition::isLeader).isPresent())
                 .max(Comparator.comparingInt(
                         b -> b.partition().orElseThrow().state().leaderEpoch()));
     }
@@ -215,7 +215,8 @@ final class World {
     void list() {
         leader().filter(b -> b.partition().orElseThrow().state().leaderEpoch() == leaderEpoch())
                 .ifPresent(b -> {
-                    Partition.ListedOffset end = b.partition().orElseThrow().latestOffset(-1);
+                    LocalPartition.ListedOffset end =
+                            b.partition().orElseThrow().latestOffset(-1);
                     if (end.error() == Errors.NONE) {
                         oracle.listed(b, end.offset());
                     }

@@ -11,7 +11,7 @@ import java.util.function.ToLongBiFunction;
 
 /** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
-    private final Link link;
+    private final ProxiedLink link;
     private final LinkEffect effect;
     private final Direction direction;
     private final Consumer<AppliedEffect> whenHealed;
@@ -28,7 +28,7 @@ public final class AppliedEffect implements AutoCloseable {
     private boolean healed;
     private Optional<String> witnessAtHeal = Optional.empty();
 
-    AppliedEffect(Link link, LinkEffect effect, Direction direction, Consumer<AppliedEffect> whenHealed) {
+    AppliedEffect(ProxiedLink link, LinkEffect effect, Direction direction, Consumer<AppliedEffect> whenHealed) {
         this.link = link;
         this.effect = effect;
         this.direction = direction;

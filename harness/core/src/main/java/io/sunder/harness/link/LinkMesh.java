@@ -32,7 +32,7 @@ public final class LinkMesh implements AutoCloseable {
     private static final long DEFAULT_SEED = 1;
 
     private final Engines engines;
-    private final Map<LinkId, Link> links = new ConcurrentHashMap<>();
+    private final Map<LinkId, ProxiedLink> links = new ConcurrentHashMap<>();
     private final Map<String, String> topicIds = new ConcurrentHashMap<>();
     private final Map<String, String> serviceNames = new ConcurrentHashMap<>();
     private final Set<AppliedEffect> active = ConcurrentHashMap.newKeySet();
@@ -114,7 +114,7 @@ public final class LinkMesh implements AutoCloseable {
 
     /** Creates all the links or none. They are listening when this method returns. */
     public synchronized void add(Collection<LinkEndpoint> endpoints) {
-        List<Link> created = new ArrayList<>();
+        List<ProxiedLink> created = new ArrayList<>();
         try {
             for (LinkEndpoint endpoint : endpoints) {
                 created.add(createLink(endpoint));
@@ -123,12 +123,12 @@ public final class LinkMesh implements AutoCloseable {
             remove(created, e);
             throw e;
         }
-        for (Link link : created) {
+        for (ProxiedLink link : created) {
             links.put(link.endpoint().id(), link);
         }
     }
 
-    private Link createLink(LinkEndpoint requested) {
+    private ProxiedLink createLink(LinkEndpoint requested) {
         EngineApi engine = engines.of(requested.id());
         try {
             Proxy proxy = engine.client()
@@ -140,7 +140,7 @@ public final class LinkMesh implements AutoCloseable {
             int port = Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1));
             InetSocketAddress bound = new InetSocketAddress(requested.listen().getHostString(), port);
             Optional<RealToxiproxy> toxiproxy = engines.toxiproxyOf(requested.id());
-            return new Link(
+            return new ProxiedLink(
                     new LinkEndpoint(requested.id(), bound, requested.upstream()),
                     proxy,
                     engine,
@@ -163,8 +163,8 @@ public final class LinkMesh implements AutoCloseable {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    private static void remove(Collection<Link> toRemove, LinkException failure) {
-        for (Link link : toRemove) {
+    private static void remove(Collection<ProxiedLink> toRemove, LinkException failure) {
+        for (ProxiedLink link : toRemove) {
             try {
                 link.delete();
             } catch (IOException e) {
@@ -221,7 +221,7 @@ public final class LinkMesh implements AutoCloseable {
 
     private void addFrameToxic(Predicate<LinkId> chosen, String stream, LinkEffect.LinkToxic toxic) {
         try {
-            for (Link link : links.values()) {
+            for (ProxiedLink link : links.values()) {
                 if (chosen.test(link.endpoint().id())) {
                     link.add(toxic.type(), stream, toxic);
                 }
@@ -236,8 +236,8 @@ public final class LinkMesh implements AutoCloseable {
         return link(id).endpoint();
     }
 
-    Link link(LinkId id) {
-        Link link = links.get(id);
+    ProxiedLink link(LinkId id) {
+        ProxiedLink link = links.get(id);
         if (link == null) {
             throw new IllegalArgumentException("no link " + id.printed() + " in the mesh; there are "
                     + links().stream().map(LinkId::printed).toList());

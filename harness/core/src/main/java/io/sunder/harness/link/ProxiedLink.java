@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One link of the mesh and its proxy. Callers must hold this object's lock to change it. */
-final class Link {
+final class ProxiedLink {
     private final LinkEndpoint endpoint;
     private final Proxy proxy;
     private final EngineApi engine;
@@ -17,7 +17,7 @@ final class Link {
     private int cuts;
     private int effects;
 
-    Link(LinkEndpoint endpoint, Proxy proxy, EngineApi engine, Optional<RealToxiproxy.Hop> toxiproxy) {
+    ProxiedLink(LinkEndpoint endpoint, Proxy proxy, EngineApi engine, Optional<RealToxiproxy.Hop> toxiproxy) {
         this.toxiproxy = toxiproxy;
         this.endpoint = endpoint;
         this.proxy = proxy;

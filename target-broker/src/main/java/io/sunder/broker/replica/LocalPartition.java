@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
 /** A local replica: its log, its high watermark, and its leader or follower state for the current leader epoch. */
-public final class Partition {
+public final class LocalPartition {
     private final BrokerContext context;
     private final ReplicaLog log;
     private PartitionRegistration state;
@@ -28,7 +28,7 @@ public final class Partition {
     private int lastLeader = PartitionRegistration.NO_LEADER;
     private long highWatermark;
 
-    Partition(BrokerContext context, PartitionRegistration state, ReplicaLog log, long checkpointedHighWatermark) {
+    LocalPartition(BrokerContext context, PartitionRegistration state, ReplicaLog log, long checkpointedHighWatermark) {
         this.context = context;
         this.state = state;
         this.log = log;
