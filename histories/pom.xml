@@ -36,6 +36,11 @@
 
   <build>
     <plugins>
+      <!-- "mvn install" gives an IDE the sources of the supported API. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

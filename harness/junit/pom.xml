@@ -50,6 +50,14 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
     <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need these two. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
@@ -129,6 +137,11 @@
 
   <build>
     <plugins>
+      <!-- "mvn install" gives an IDE the sources of the supported API. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -278,6 +291,14 @@
                 <relocation>
                   <pattern>com.samskivert.</pattern>
                   <shadedPattern>io.sunder.shaded.com.samskivert.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.awaitility.</pattern>
+                  <shadedPattern>io.sunder.shaded.org.awaitility.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.hamcrest.</pattern>
+                  <shadedPattern>io.sunder.shaded.org.hamcrest.</shadedPattern>
                 </relocation>
               </relocations>
               <filters>

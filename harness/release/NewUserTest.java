@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.util.Version;
+import io.sunder.harness.junit.Broker;
 import io.sunder.harness.junit.Nemesis;
 import io.sunder.harness.junit.Run;
 import io.sunder.harness.junit.SunderTest;
@@ -34,9 +35,9 @@ class NewUserTest {
               rate: 100
               producer: {compression.type: lz4, partitioner.class: org.apache.kafka.clients.producer.RoundRobinPartitioner}
             """)
-    void losesRecords(Nemesis nemesis, Run run) throws InterruptedException {
+    void losesRecords(Nemesis nemesis, Run run) {
         run.awaitAcknowledged(100, Duration.ofSeconds(60));
-        nemesis.inject("{wipe: 1}").heal();
+        nemesis.wipe(new Broker(1)).heal();
 
         assertThat(run.history()).hasNoLostWrites();
     }

@@ -4,10 +4,12 @@ import static io.sunder.harness.junit.SunderAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.junit.Broker;
 import io.sunder.harness.junit.Cluster;
 import io.sunder.harness.junit.History;
 import io.sunder.harness.junit.Links;
 import io.sunder.harness.junit.Nemesis;
+import io.sunder.harness.junit.Partition;
 import io.sunder.harness.junit.Run;
 import io.sunder.harness.junit.SunderTest;
 import java.time.Duration;
@@ -82,25 +84,25 @@ class BillingTest {
             run.awaitAcknowledged(1, TIMEOUT);
             shop.send(new ProducerRecord<>("orders", "order-1")).get();
             await("the first invoice", () -> billing.hasInvoiced("order-1"));
-            await("a leader", () -> cluster.leader("invoices-0").isPresent());
-
-            int leader = cluster.leader("invoices-0").getAsInt();
-            for (int broker : cluster.brokers()) {
-                if (broker != leader) {
-                    links.cut(broker + "-to-" + leader);
-                }
-            }
-            await("the cuts", () -> nemesis.faults().stream().allMatch(fault -> fault.witness().isPresent()));
+            Partition invoices = new Partition("invoices", 0);
+            Broker leader = cluster.awaitLeader(invoices);
+            links.cut(invoices.followers().linkTo(leader)).awaitEffect();
             double retries = retries(service);
             shop.send(new ProducerRecord<>("orders", "order-2")).get();
             // With acks=all, the leader cannot acknowledge the invoice, and the request times out.
             await("the write", () -> acks.equals("all") ? retries(service) > retries : billing.hasInvoiced("order-2"));
 
-            nemesis.kill(Integer.toString(leader));
-            await("a new leader", () -> cluster.leader("invoices-0").orElse(leader) != leader);
+            nemesis.kill(leader);
+            cluster.awaitNewLeader(invoices, leader);
             nemesis.heal();
             shop.send(new ProducerRecord<>("orders", "order-3")).get();
             await("the last invoice", () -> billing.hasInvoiced("order-3"));
+            if (acks.equals("all")) {
+                assertThat(run)
+                        .everyRecordOf("orders")
+                        .by(order -> order.value().orElseThrow(), invoice -> invoice.key().orElseThrow())
+                        .reaches("invoices");
+            }
         }
     }
 

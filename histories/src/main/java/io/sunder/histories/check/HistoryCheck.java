@@ -14,6 +14,7 @@ import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks a history and returns its {@link Verdict}. One streaming pass indexes the history, then the checkers run on
@@ -172,7 +174,8 @@ public final class HistoryCheck {
                 impacts,
                 availability,
                 history.unavailableLimitMs(),
-                warnings,
+                Stream.concat(warnings.stream(), result.clients().flatMap(ClientCoverage::warning).stream())
+                        .toList(),
                 history.header().flatMap(HistoryHeader::provenance),
                 cleanedRecords,
                 result.clients(),

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param lost the number of those that are missing, whether or not the settings allow that
  * @param firstLoss the explanation of the first loss
  * @param unchecked what was not checked, and why
+ * @param refused the number of records by topic whose batches got an error, and were never acknowledged
  * @param missedFaults whether the run had faults, but all checked records were written after the last one had ended
  * @param processingChecked whether the workload is an application, whose results are checked as well
  */
@@ -28,6 +29,7 @@ public record ClientCoverage(
         long lost,
         Optional<String> firstLoss,
         List<Unchecked> unchecked,
+        SortedMap<String, Long> refused,
         boolean missedFaults,
         boolean processingChecked) {
     /** The limit of every check of acknowledged writes. */
@@ -90,6 +92,7 @@ public record ClientCoverage(
     public ClientCoverage {
         checked = Collections.unmodifiableSortedMap(new TreeMap<>(checked));
         unchecked = List.copyOf(unchecked);
+        refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
     }
 
     /** Returns one clause for a headline, such as {@code 300 acknowledged records of your clients were checked}. */
@@ -108,6 +111,15 @@ public record ClientCoverage(
                 + (lost == 0 ? "" : String.format(Locale.ROOT, ", and %,d %s LOST", lost, lost == 1 ? "was" : "were"))
                 + (missedFaults ? "; NONE met a fault, since your clients wrote only after the last one" : "")
                 + (unchecked.isEmpty() ? "" : "; others were not checked");
+    }
+
+    /** Warns of refused writes, unless the results of the application are checked anyway. */
+    public Optional<String> warning() {
+        return refused.isEmpty() || processingChecked
+                ? Optional.empty()
+                : Optional.of("at least " + counted(sum(refused), "record") + " of your clients in " + topics(refused)
+                        + " got an error and no acknowledgement; Kafka owes them nothing, so they are lost unless your"
+                        + " code sent them again");
     }
 
     /** Returns what was not checked, including {@link #PROCESSING_NOT_CHECKED} if it applies. */

@@ -79,6 +79,21 @@ class ExternalWritesTest {
     }
 
     @Test
+    void aWriteThatWasRefusedAndNeverAcknowledgedIsAWarning() throws IOException {
+        for (TracedBatch batch : List.of(plain(0, 7), plain(3, 8))) {
+            var refusal = new ProduceApi.Result(trace.partition(), "NOT_ENOUGH_REPLICAS", -1, 0);
+            trace.respond(produce(ALL, batch, 1), new ProduceApi.Response(0, List.of(refusal)));
+        }
+        write(ALL, plain(0, 7), 1);
+
+        Verdict verdict = check(plain(0, 7));
+
+        assertEquals("valid: ", summary(verdict));
+        assertTrue(String.join("", verdict.warnings())
+                .contains("at least 3 records of your clients in orders got an error"));
+    }
+
+    @Test
     void aRunWithoutExternalWritesIsNoPlainValid() throws IOException {
         assertTrue(coverage(check()).contains("only Sunder's own clients were checked"));
     }

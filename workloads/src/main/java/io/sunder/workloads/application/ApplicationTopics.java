@@ -7,11 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -19,6 +21,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -84,6 +87,19 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
     @Override
     public boolean hasOpenTransaction(TopicPartition partition) {
         return end(partition, IsolationLevel.READ_COMMITTED) < end(partition, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** Returns the high watermark of a partition. */
+    public long endOffset(TopicPartition partition) {
+        return end(partition, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /** Returns the ids of all groups that can commit offsets. */
+    public List<String> groups() {
+        return await(admin.listGroups().all()).stream()
+                .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))
+                .map(GroupListing::groupId)
+                .toList();
     }
 
     private long end(TopicPartition partition, IsolationLevel isolation) {

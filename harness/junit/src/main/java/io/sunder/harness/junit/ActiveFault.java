@@ -24,6 +24,21 @@ public final class ActiveFault implements AutoCloseable {
         return fault.targets();
     }
 
+    /**
+     * Waits until the fault has demonstrably had an effect, such as a reset connection, and returns this fault.
+     *
+     * @throws org.opentest4j.AssertionFailedError if it has had none after two minutes
+     */
+    public ActiveFault awaitEffect() {
+        Waits.until(
+                Waits.TIMEOUT,
+                () -> nemesis.injected().stream()
+                        .anyMatch(one -> one.id().equals(id()) && one.witness().isPresent()),
+                witnessed -> witnessed,
+                none -> "the fault " + fault.kind() + " on " + targets() + " has had no effect");
+        return this;
+    }
+
     /** Heals the fault and waits until it is healed. Further calls have no effect. */
     public void heal() {
         nemesis.heal(fault.id());

@@ -9,6 +9,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -69,8 +70,13 @@ final class ClassCluster implements AutoCloseable {
                     settings,
                     !annotation.scenario().isEmpty(),
                     (stop, run) -> cluster.execute(settings, clients, stop, run)));
+            try (TestTopics topics = new TestTopics(cluster.access(), Map.of())) {
+                current.get().withTopics(clients.topics(), topics.endOffsets());
+            }
             return current.get();
         } catch (RuntimeException | Error | InterruptedException e) {
+            current.ifPresent(TestRun::close);
+            current = Optional.empty();
             turn.release();
             throw e;
         }

@@ -5,7 +5,8 @@ import io.sunder.harness.fault.Roles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A read-only view of the cluster under test. Use {@link Nemesis} and {@link Links} to inject faults. */
@@ -59,19 +60,25 @@ public final class Cluster {
         return new HashMap<>(access.get().properties());
     }
 
-    /** Returns the broker ids. */
-    public List<Integer> brokers() {
-        return run.get().liveOrEnded().roles().brokers();
+    /** Returns the brokers, in the order of their ids. */
+    public List<Broker> brokers() {
+        return brokers(run.get().liveOrEnded().roles().brokers());
+    }
+
+    private static List<Broker> brokers(List<Integer> ids) {
+        return ids.stream().map(Broker::new).toList();
     }
 
     /**
-     * Returns the leader of a partition such as {@code orders-0}, or empty while no leader is known.
+     * Returns the leader of a partition, or empty while no leader is known.
      *
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
-    public OptionalInt leader(String partition) {
+    public Optional<Broker> leader(Partition partition) {
         Roles roles = run.get().live().roles();
-        return roles.leader(known(partition, roles.partitions()));
+        return roles.leader(known(partition.toString(), roles.partitions())).stream()
+                .mapToObj(Broker::new)
+                .findFirst();
     }
 
     /**
@@ -79,9 +86,38 @@ public final class Cluster {
      *
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
-    public List<Integer> isr(String partition) {
+    public List<Broker> isr(Partition partition) {
         Roles roles = run.get().live().roles();
-        return roles.isr(known(partition, roles.partitions()));
+        return brokers(roles.isr(known(partition.toString(), roles.partitions())));
+    }
+
+    /** Waits until a partition has a leader, and returns it. Like all waits, it fails the test after two minutes. */
+    public Broker awaitLeader(Partition partition) {
+        return awaitLeader(partition, any -> true);
+    }
+
+    /** Waits until another broker than {@code old} leads a partition, and returns it. */
+    public Broker awaitNewLeader(Partition partition, Broker old) {
+        return awaitLeader(partition, Predicate.not(old::equals));
+    }
+
+    private Broker awaitLeader(Partition partition, Predicate<Broker> wanted) {
+        return Waits.until(
+                        Waits.TIMEOUT,
+                        () -> leader(partition),
+                        leader -> leader.filter(wanted).isPresent(),
+                        leader -> partition
+                                + leader.map(same -> " is still led by " + same).orElse(" has no leader"))
+                .orElseThrow();
+    }
+
+    /** Waits until the ISR of a partition has exactly this many brokers, and returns them. */
+    public List<Broker> awaitIsrSize(Partition partition, int size) {
+        return Waits.until(
+                Waits.TIMEOUT,
+                () -> isr(partition),
+                isr -> isr.size() == size,
+                isr -> "the ISR of " + partition + " is " + isr + ", but " + size + " brokers were expected");
     }
 
     /** Rejects an unknown partition, which would otherwise look leaderless and make a test wait forever. */
@@ -93,8 +129,8 @@ public final class Cluster {
         return partition;
     }
 
-    /** Returns the state of a node's process. */
-    public NodeState state(int id) {
-        return NodeState.valueOf(run.get().live().cluster().state(id).name());
+    /** Returns the state of a broker's process. */
+    public NodeState state(Broker broker) {
+        return NodeState.valueOf(run.get().live().cluster().state(broker.id()).name());
     }
 }

@@ -1,77 +1,97 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.link.LinkId;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
- * Injects faults on single links. The link {@code 2-to-1} carries the connections that broker 2 opens to broker 1, and
- * {@code client-to-1} those that clients open to it. Either end may be a role, as in
- * {@code follower(orders-0)-to-leader(orders-0)}. Faults are recorded and healed as described for {@link Nemesis}.
+ * Injects faults on links, and on single requests and responses. Faults are recorded and healed as described for
+ * {@link Nemesis}.
+ *
+ * <pre>{@code
+ * links.cut(orders.followers().linkTo(orders.leader()));
+ * links.fail(orders.leader().linkFromClients().requests(Api.PRODUCE).of(orders), ErrorCode.NOT_ENOUGH_REPLICAS);
+ * }</pre>
  */
 public final class Links {
-    /** The direction of data on a link, seen from the end that opened the connection. */
-    public enum Direction {
-        /** From the end that connects to the end that accepts. */
-        REQUEST,
-        /** From the end that accepts to the end that connects. */
-        RESPONSE,
-        /** Both directions. */
-        BOTH
-    }
 
-    private final TestRun run;
     private final Nemesis nemesis;
 
     Links(TestRun run) {
-        this.run = run;
         this.nemesis = new Nemesis(run);
     }
 
-    /** Returns all links of the cluster in the notation of histories, such as {@code 2>1}, which is accepted too. */
-    public List<String> all() throws InterruptedException {
-        return run.liveOrEnded().links().stream().sorted().map(LinkId::toString).toList();
-    }
-
     /** Resets the link's connections and refuses new ones. */
-    public ActiveFault cut(String link) throws InterruptedException {
-        return inject("cut", link, Direction.BOTH, "");
+    public ActiveFault cut(Link link) {
+        return nemesis.inject("cut", link.keys());
     }
 
-    /** Discards all data in both directions. */
-    public ActiveFault blackhole(String link) throws InterruptedException {
-        return blackhole(link, Direction.BOTH);
+    /** Discards all data, and leaves the connections open. */
+    public ActiveFault blackhole(Link link) {
+        return nemesis.inject("blackhole", link.keys());
     }
 
-    /** Discards all data in the given direction. */
-    public ActiveFault blackhole(String link, Direction direction) throws InterruptedException {
-        return inject("blackhole", link, direction, "");
+    /** Holds all data until the fault is healed. */
+    public ActiveFault stall(Link link) {
+        return nemesis.inject("stall", link.keys());
     }
 
-    /** Holds all data in both directions until the fault is healed. */
-    public ActiveFault stall(String link) throws InterruptedException {
-        return stall(link, Direction.BOTH);
+    /** Adds latency in each direction of the link. */
+    public ActiveFault delay(Link link, Duration latency) {
+        return nemesis.inject("delay", link.keys().with("latency", latency));
     }
 
-    /** Holds all data in the given direction until the fault is healed. */
-    public ActiveFault stall(String link, Direction direction) throws InterruptedException {
-        return inject("stall", link, direction, "");
+    /** Adds a latency that varies uniformly by up to {@code jitter}. */
+    public ActiveFault delay(Link link, Duration latency, Duration jitter) {
+        return nemesis.inject("delay", link.keys().with("latency", latency).with("jitter", jitter));
     }
 
-    /** Adds latency in both directions. */
-    public ActiveFault delay(String link, Duration latency) throws InterruptedException {
-        return inject("delay", link, Direction.BOTH, ", latency: " + latency.toMillis() + "ms");
+    /** Loses a share of the packets, which TCP retransmits after a delay. */
+    public ActiveFault losePackets(Link link, int percent) {
+        return nemesis.inject("packet-loss", link.keys().with("percent", percent));
     }
 
-    private ActiveFault inject(String kind, String link, Direction direction, String options)
-            throws InterruptedException {
-        return nemesis.inject(kind + ": {link: " + Nemesis.quoted(link) + ", direction: "
-                + direction.name().toLowerCase(Locale.ROOT) + options + "}");
+    /** Limits the bandwidth. */
+    public ActiveFault throttle(Link link, int kilobytesPerSecond) {
+        return nemesis.inject("throttle", link.keys().with("kilobytes-per-second", kilobytesPerSecond));
+    }
+
+    /** Resets each connection some time after bytes arrive on it. */
+    public ActiveFault reset(Link link, Duration after) {
+        return nemesis.inject("reset", link.keys().with("after", after));
+    }
+
+    /** Holds messages until the fault is healed. Later ones on their connections wait too. */
+    public ActiveFault hold(Messages messages) {
+        return nemesis.inject("hold", messages.keys());
+    }
+
+    /** Delays messages. */
+    public ActiveFault delay(Messages messages, Duration latency) {
+        return nemesis.inject("delay", messages.keys().with("latency", latency));
+    }
+
+    /** Discards messages, and all that follows them on their connections. */
+    public ActiveFault drop(Messages messages) {
+        return nemesis.inject("drop", messages.keys());
+    }
+
+    /** Closes the connection of each message, instead of delivering it. */
+    public ActiveFault close(Messages messages) {
+        return nemesis.inject("close", messages.keys());
+    }
+
+    /** Responds to requests with an error. The broker does not receive them. */
+    public ActiveFault fail(Messages requests, ErrorCode error) {
+        Map<String, Object> keys = new LinkedHashMap<>(requests.keys().values());
+        if (!keys.remove("message", "request")) {
+            throw new IllegalArgumentException("only requests can fail, but these are responses: " + requests);
+        }
+        return nemesis.inject("error", new ScenarioKeys(keys).with("code", error.name()));
     }
 
     /** Heals all active faults, on both links and nodes. */
-    public void heal() throws InterruptedException {
+    public void heal() {
         nemesis.heal();
     }
 }

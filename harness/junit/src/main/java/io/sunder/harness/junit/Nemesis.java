@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Injects faults from a test. The history records each fault's start, witness and end, and all faults are healed when
- * the run ends. A fault that had no effect makes the verdict unknown. A node is given by id or by role: {@code 2},
- * {@code leader(orders-0)} or {@code any}.
+ * the run ends. A fault that had no effect makes the verdict unknown. Each method returns once its fault is active,
+ * and throws a {@link io.sunder.histories.history.SunderException} if it cannot be injected.
  */
 public final class Nemesis {
     /**
@@ -43,19 +43,54 @@ public final class Nemesis {
         this.run = run;
     }
 
-    /** Kills a node with SIGKILL. Healing restarts it. */
-    public ActiveFault kill(String node) throws InterruptedException {
-        return inject("kill: " + quoted(node));
+    /** Kills nodes with SIGKILL. Healing restarts them. */
+    public ActiveFault kill(Nodes nodes) {
+        return inject("kill", nodes);
     }
 
-    /** Pauses a node with SIGSTOP. Healing resumes it. */
-    public ActiveFault pause(String node) throws InterruptedException {
-        return inject("pause: " + quoted(node));
+    /** Stops nodes with a controlled shutdown (SIGTERM). Healing restarts them. */
+    public ActiveFault stop(Nodes nodes) {
+        return inject("stop", nodes);
+    }
+
+    /** Pauses nodes with SIGSTOP. Healing resumes them. */
+    public ActiveFault pause(Nodes nodes) {
+        return inject("pause", nodes);
     }
 
     /** Drops all traffic between a node and the other nodes. */
-    public ActiveFault isolate(String node) throws InterruptedException {
-        return inject("isolate: " + quoted(node));
+    public ActiveFault isolate(Nodes node) {
+        return inject("isolate", node);
+    }
+
+    /** Kills brokers. Healing restarts them with empty disks. */
+    public ActiveFault wipe(Nodes brokers) {
+        return inject("wipe", brokers);
+    }
+
+    /** Kills brokers, and removes what they have not flushed, as a power loss does. Healing restarts them. */
+    public ActiveFault loseUnflushed(Nodes brokers) {
+        return inject("lose-unflushed", brokers);
+    }
+
+    /** Kills a broker, and damages its log of a partition. Healing restarts it. */
+    public ActiveFault corruptLog(Nodes broker, Partition partition) {
+        return inject(
+                "corrupt", ScenarioKeys.of("node", NodeRole.yaml(broker)).with("partition", partition.toString()));
+    }
+
+    /** Makes a broker of the ISR the leader of a partition. */
+    public ActiveFault elect(Nodes broker, Partition partition) {
+        return inject(
+                "elect", ScenarioKeys.of("partition", partition.toString()).with("leader", NodeRole.yaml(broker)));
+    }
+
+    private ActiveFault inject(String kind, Nodes nodes) {
+        return inject(ScenarioKeys.of(kind, NodeRole.yaml(nodes)).toString());
+    }
+
+    ActiveFault inject(String kind, ScenarioKeys keys) {
+        return inject(ScenarioKeys.of(kind, keys.values()).toString());
     }
 
     /**
@@ -65,22 +100,22 @@ public final class Nemesis {
      * @throws io.sunder.histories.history.SunderException if the fault, node or partition does not exist, or the
      *     injection fails
      */
-    public ActiveFault inject(String fault) throws InterruptedException {
+    public ActiveFault inject(String fault) {
         LiveRun live = run.live();
         String id = "manual-" + run.nextFault();
-        InjectedFault injected = live.nemesis()
-                .inject(ScheduleReader.readOne(id, fault, live.scenario().names()));
+        InjectedFault injected = Waits.unchecked(() -> live.nemesis()
+                .inject(ScheduleReader.readOne(id, fault, live.scenario().names())));
         return new ActiveFault(live.nemesis(), injected);
     }
 
     /** Heals all active faults and waits until they are healed. */
-    public void heal() throws InterruptedException {
+    public void heal() {
         LiveRun live = run.liveOrEnded();
         live.nemesis().injected().forEach(fault -> live.nemesis().heal(fault.id()));
     }
 
     /** Returns the faults injected so far, including healed ones. */
-    public List<FaultStatus> faults() throws InterruptedException {
+    public List<FaultStatus> faults() {
         return run.liveOrEnded().nemesis().injected().stream()
                 .map(fault -> new FaultStatus(
                         fault.id(),
@@ -91,9 +126,5 @@ public final class Nemesis {
                         fault.witness(),
                         fault.problem()))
                 .toList();
-    }
-
-    static String quoted(String text) {
-        return "'" + text.replace("'", "''") + "'";
     }
 }

@@ -13,6 +13,18 @@ final class RelocatingClassLoader extends ClassLoader {
         super(RelocatingClassLoader.class.getClassLoader());
     }
 
+    /** Does work with such a loader as that of the current thread. The threads that it starts inherit the loader. */
+    static <T> T during(Waits.Blocking<T> work) {
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        thread.setContextClassLoader(new RelocatingClassLoader());
+        try {
+            return Waits.unchecked(work);
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+    }
+
     @Override
     public Class<?> loadClass(String name) throws ClassNotFoundException {
         boolean relocated = name.startsWith("org.apache.kafka.")

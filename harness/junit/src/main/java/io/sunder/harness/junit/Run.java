@@ -8,7 +8,6 @@ import org.opentest4j.AssertionFailedError;
 
 /** The run of one test: the progress of its workload and, at the end, its history. */
 public final class Run {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final TestRun run;
 
@@ -22,31 +21,41 @@ public final class Run {
     }
 
     /** Returns the number of sends acknowledged so far. */
-    public long acknowledged() throws InterruptedException {
+    public long acknowledged() {
         return run.liveOrEnded().progress().acknowledged();
     }
 
+    /** Returns the first partition that Sunder's workload writes to. */
+    public Partition partition() {
+        return new Partition(run.workloadTopic(), 0);
+    }
+
+    /** Waits until {@code count} more sends of Sunder's workload have been acknowledged, for up to two minutes. */
+    public void awaitAcknowledged(long count) {
+        awaitAcknowledged(count, Waits.TIMEOUT);
+    }
+
     /**
-     * Waits until {@code count} more sends have been acknowledged.
+     * Waits until {@code count} more sends of Sunder's workload have been acknowledged.
      *
      * @throws AssertionFailedError if that does not happen within the timeout
      */
-    public void awaitAcknowledged(long count, Duration timeout) throws InterruptedException {
+    public void awaitAcknowledged(long count, Duration timeout) {
         long before = run.live().progress().acknowledged();
-        long startNanos = Clock.system().nanoTime();
-        while (acknowledged() < before + count) {
-            if (Clock.system().nanoTime() - startNanos > timeout.toNanos()) {
-                throw new AssertionFailedError("within " + timeout.toMillis() + " ms only " + (acknowledged() - before)
-                        + " of " + count + " further sends were acknowledged");
-            }
-            Clock.system().sleep(POLL_INTERVAL.toNanos());
-        }
+        Waits.until(
+                timeout,
+                () -> acknowledged() - before,
+                more -> more >= count,
+                more -> "only " + more + " of " + count + " further sends were acknowledged");
     }
 
     /** Lets the workload and the active faults continue for the given time. */
-    public void continueFor(Duration time) throws InterruptedException {
+    public void continueFor(Duration time) {
         run.live();
-        Clock.system().sleep(time.toNanos());
+        Waits.unchecked(() -> {
+            Clock.system().sleep(time.toNanos());
+            return time;
+        });
     }
 
     /**
@@ -55,7 +64,11 @@ public final class Run {
      * partitions are read from the beginning, and the history is checked. Further calls return the same result. Inject
      * faults and query the cluster before this call.
      */
-    public History history() throws InterruptedException {
-        return run.finish();
+    public History history() {
+        return Waits.unchecked(run::finish);
+    }
+
+    TestRun testRun() {
+        return run;
     }
 }

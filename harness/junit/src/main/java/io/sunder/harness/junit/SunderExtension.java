@@ -46,11 +46,6 @@ final class SunderExtension
     /** The classes that JUnit is running. */
     private static final Map<Class<?>, ExtensionContext> CLASSES = new ConcurrentHashMap<>();
 
-    /** A step that starts threads of Sunder. */
-    private interface Start<T> {
-        T get() throws InterruptedException;
-    }
-
     /** Notes the class. Only a condition is evaluated before an instance of it is created, whatever its lifecycle. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -85,21 +80,12 @@ final class SunderExtension
                                 + " shared one before the first test, or take Cluster as a parameter of the test");
             }
             String name = TestSettings.name(ofClass.getRequiredTestClass(), "all");
-            try {
-                ofClass.getStore(NAMESPACE)
-                        .put(
-                                ClassCluster.class,
-                                withOwnLoader(() -> new ClassCluster(
-                                        annotation,
-                                        TestSettings.of(
-                                                annotation,
-                                                name,
-                                                ofClass.getUniqueId(),
-                                                ofClass::getConfigurationParameter))));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while the cluster started", e);
-            }
+            RunSettings settings = RelocatingClassLoader.during(
+                    () -> TestSettings.of(annotation, name, ofClass.getUniqueId(), ofClass::getConfigurationParameter));
+            ofClass.getStore(NAMESPACE)
+                    .put(
+                            ClassCluster.class,
+                            RelocatingClassLoader.during(() -> new ClassCluster(annotation, settings)));
         }
         return shared(ofClass).orElseThrow().view();
     }
@@ -117,8 +103,9 @@ final class SunderExtension
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) throws InterruptedException {
-        context.getStore(NAMESPACE).put(TestRun.class, withOwnLoader(() -> begin(annotation(context), context)));
+    public void beforeEach(ExtensionContext context) {
+        context.getStore(NAMESPACE)
+                .put(TestRun.class, RelocatingClassLoader.during(() -> begin(annotation(context), context)));
     }
 
     private static SunderTest annotation(ExtensionContext context) {
@@ -148,18 +135,6 @@ final class SunderExtension
         return shared.isPresent()
                 ? shared.get().begin(settings)
                 : TestRun.begin(settings, !annotation.scenario().isEmpty(), List.of(annotation.clientTopics()));
-    }
-
-    /** The threads that are started inherit the class loader. */
-    private static <T> T withOwnLoader(Start<T> start) throws InterruptedException {
-        Thread thread = Thread.currentThread();
-        ClassLoader originalLoader = thread.getContextClassLoader();
-        thread.setContextClassLoader(new RelocatingClassLoader());
-        try {
-            return start.get();
-        } finally {
-            thread.setContextClassLoader(originalLoader);
-        }
     }
 
     private static void requireNoLiveParameters(String test, Method method) {

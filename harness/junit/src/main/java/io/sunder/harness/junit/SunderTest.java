@@ -37,21 +37,28 @@ public @interface SunderTest {
      */
     String target() default "";
 
-    /**
-     * Where nodes run: {@code process}, {@code docker} or {@code simulation}, as for {@code sunder run}. Defaults to
-     * processes where they work, and otherwise to containers, which need Testcontainers among the dependencies. A
-     * simulation runs the {@link #scenario} or the {@link #settings} in full before the test method, whose only
-     * parameter from Sunder may be {@link Run}. It needs the system property {@code sunder.home}.
-     */
-    String runtime() default "";
+    /** Where the nodes run. */
+    NodeRuntime runtime() default NodeRuntime.DEFAULT;
 
     /** The number of brokers. Defaults to the scenario's, or 3. */
     int brokers() default 0;
 
+    /**
+     * The topics. Sunder's workload writes to those that are not {@link #clientTopics}. If there is none, it gets the topic
+     * {@code sunder-workload}; see {@link Run#partition}.
+     */
+    Topic[] topics() default {};
+
+    /** Kafka's settings of all nodes, such as {@code "replica.lag.time.max.ms=30000"}. */
+    String[] properties() default {};
+
+    /** Kafka's settings of the producers of Sunder's workload, such as {@code "acks=1"}. */
+    String[] producer() default {};
+
     /** A scenario to run in full: a file, or a name from the library. Without one, the test injects its own faults. */
     String scenario() default "";
 
-    /** Inline scenario YAML, such as {@code topics} or {@code workload}, used when {@link #scenario} is not set. */
+    /** Scenario YAML for all that the other attributes lack, such as {@code workload}. It excludes {@link #scenario}. */
     String settings() default "";
 
     /**

@@ -13,6 +13,7 @@ import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.workloads.client.Clock;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,8 @@ final class TestRun implements RunListener, AutoCloseable {
     private volatile Optional<RunDirectory> directory = Optional.empty();
     private final AtomicInteger faults = new AtomicInteger();
 
+    private volatile List<String> clientTopics = List.of();
+    private volatile Map<TopicPartition, Long> startOffsets = Map.of();
     private volatile boolean addressRequested;
     private volatile boolean historyRequested;
     private volatile boolean outcomeAsserted;
@@ -66,11 +71,12 @@ final class TestRun implements RunListener, AutoCloseable {
             throws InterruptedException {
         // Only a test that has the cluster's address can have clients of its own.
         return begin(
-                settings,
-                fullScenario,
-                (stop, run) -> new ScenarioRunner(settings, Console.silent(), stop, Clock.system())
-                        .with(new ExternalClients(clientTopics, false, () -> run.addressRequested))
-                        .execute(Instant.now(), run));
+                        settings,
+                        fullScenario,
+                        (stop, run) -> new ScenarioRunner(settings, Console.silent(), stop, Clock.system())
+                                .with(new ExternalClients(clientTopics, false, () -> run.addressRequested))
+                                .execute(Instant.now(), run))
+                .withTopics(clientTopics, Map.of());
     }
 
     /** Like the other {@code begin}, for a run that need not have a cluster of its own. */
@@ -135,6 +141,27 @@ final class TestRun implements RunListener, AutoCloseable {
         BrokerCluster cluster = live().cluster();
         addressRequested = true;
         return new ClientAccess(cluster.bootstrapServers(), cluster.security());
+    }
+
+    /** Notes which topics are left to the test's clients, and where earlier tests have left them. */
+    TestRun withTopics(List<String> ofClients, Map<TopicPartition, Long> endOffsetsBefore) {
+        clientTopics = ofClients;
+        startOffsets = endOffsetsBefore;
+        return this;
+    }
+
+    /** Returns the name of the first topic of Sunder's workload. */
+    String workloadTopic() {
+        return settings.scenario().topics().stream()
+                .map(TopicSpec::name)
+                .filter(name -> !clientTopics.contains(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns a reader of the topics, which the caller must close. */
+    TestTopics topics() {
+        return new TestTopics(access(), startOffsets);
     }
 
     @Override

@@ -13,15 +13,19 @@ import io.sunder.harness.scenario.TopicSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Builds the settings of a test's run from its annotation and JUnit's configuration parameters. */
 final class TestSettings {
@@ -29,6 +33,7 @@ final class TestSettings {
     private static final Pattern INVOCATION = Pattern.compile("\\[test-template-invocation:#(\\d+)]$");
     private static final Pattern OTHER_JAVA_CLIENT = Pattern.compile("(?m)^[^#\\n]*\\bclient\\W+java:");
     private static final int MAX_NAME_LENGTH = 100;
+    private static final String OWN_TOPIC = "sunder-workload";
 
     private TestSettings() {}
 
@@ -55,14 +60,15 @@ final class TestSettings {
                 .orElse(annotation.target().isEmpty() ? read.target() : annotation.target());
         long first = annotation.seed() == 0 ? read.seed() : annotation.seed();
         long seed = parameter.apply("sunder.seed").map(TestSettings::seed).orElse(first + invocation(uniqueId) - 1);
-        Scenario scenario = withClientTopics(read, annotation, test)
+        Scenario scenario = withClientTopics(read, annotation, has(text, "topics"))
                 .withTarget(Target.parse(target).toString())
                 .withSeed(seed);
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));
         }
-        String runtime = parameter.apply("sunder.runtime").orElse(annotation.runtime());
+        String runtime =
+                parameter.apply("sunder.runtime").orElse(annotation.runtime().optionName());
         RuntimeChoice choice = new RuntimeChoice(
                 Optional.of(runtime).filter(name -> !name.isEmpty()).map(Runtimes::named),
                 parameter.apply("sunder.toxiproxy").map(LinkEngine::parse),
@@ -82,21 +88,28 @@ final class TestSettings {
         return settings;
     }
 
-    private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, String test) {
-        List<String> names = List.of(annotation.clientTopics());
-        if (scenario.topics().stream().map(TopicSpec::name).allMatch(names::contains)) {
-            throw new ExtensionConfigurationException(
-                    "@SunderTest of " + test + ": clientTopics " + names
-                            + " leave no topic for Sunder's workload; list another one in the settings, such as 'topics: [{name: background}]'");
+    /** The default topic of a scenario may be one of the user's. It keeps its name only if faults may refer to it. */
+    private static Scenario withClientTopics(Scenario scenario, SunderTest annotation, boolean namesTopics) {
+        List<String> ofClients = List.of(annotation.clientTopics());
+        boolean keepsNames = namesTopics
+                || !scenario.faults().isEmpty()
+                || scenario.workload().application().isPresent();
+        Map<String, TopicSpec> topics = new LinkedHashMap<>();
+        if (keepsNames) {
+            scenario.topics().forEach(topic -> topics.put(topic.name(), topic));
         }
         TopicSpec first = scenario.topics().get(0);
-        Stream<TopicSpec> added = names.stream()
-                .distinct()
-                .filter(name -> scenario.topics().stream().map(TopicSpec::name).noneMatch(name::equals))
-                .map(name -> new TopicSpec(
-                        name, first.partitions(), first.replicationFactor(), first.replicas(), first.config()));
-        return scenario.withTopics(
-                Stream.concat(scenario.topics().stream(), added).toList());
+        Stream<String> own = ofClients.containsAll(topics.keySet()) ? Stream.of(OWN_TOPIC) : Stream.empty();
+        Stream.concat(own, ofClients.stream())
+                .forEach(name -> topics.putIfAbsent(
+                        name,
+                        new TopicSpec(
+                                name,
+                                first.partitions(),
+                                first.replicationFactor(),
+                                first.replicas(),
+                                first.config())));
+        return scenario.withTopics(List.copyOf(topics.values()));
     }
 
     private static long seed(String text) {
@@ -109,11 +122,11 @@ final class TestSettings {
 
     private static String text(SunderTest annotation, String test) {
         if (annotation.scenario().isEmpty()) {
-            String settings = annotation.settings().stripIndent();
+            String settings = annotation.settings().stripIndent() + typedSettings(annotation, test);
             // The name follows the test's own lines, so that errors in those lines keep their line numbers.
-            return settings + "\n" + unlessIn(settings, "name", directoryName(test));
+            return settings + "\n" + (has(settings, "name") ? "" : "name: " + directoryName(test) + "\n");
         }
-        if (!annotation.settings().isEmpty()) {
+        if (!(annotation.settings() + typedSettings(annotation, test)).isEmpty()) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
                     + " has both a scenario and settings; write the settings into the scenario");
         }
@@ -127,10 +140,53 @@ final class TestSettings {
                         + String.join(", ", ScenarioLibrary.names())));
     }
 
-    private static String unlessIn(String settings, String key, String value) {
-        boolean present =
-                Pattern.compile("(?m)^" + key + " *:").matcher(settings).find();
-        return present ? "" : key + ": " + value + "\n";
+    private static boolean has(String settings, String key) {
+        return Pattern.compile("(?m)^" + key + " *:").matcher(settings).find();
+    }
+
+    /** Returns the attributes with Kafka's settings as lines of a scenario. */
+    private static String typedSettings(SunderTest annotation, String test) {
+        Map<String, Object> keys = new LinkedHashMap<>();
+        if (annotation.topics().length > 0) {
+            keys.put(
+                    "topics",
+                    Stream.of(annotation.topics())
+                            .map(topic -> keys(topic, test))
+                            .toList());
+        }
+        if (annotation.properties().length > 0) {
+            keys.put("properties", pairs(annotation.properties(), test));
+        }
+        if (annotation.producer().length > 0) {
+            keys.put("workload", Map.of("producer", pairs(annotation.producer(), test)));
+        }
+        return keys.entrySet().stream()
+                .map(key -> "\n" + key.getKey() + ": " + JsonMapper.shared().writeValueAsString(key.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    private static Map<String, Object> keys(Topic topic, String test) {
+        ScenarioKeys keys = ScenarioKeys.of("name", topic.name()).with("partitions", topic.partitions());
+        if (topic.replicationFactor() > 0) {
+            keys = keys.with("replication-factor", topic.replicationFactor());
+        }
+        if (topic.replicas().length > 0) {
+            keys = keys.with("replicas", Collections.nCopies(topic.partitions(), topic.replicas()));
+        }
+        return (topic.config().length > 0 ? keys.with("config", pairs(topic.config(), test)) : keys).values();
+    }
+
+    private static Map<String, String> pairs(String[] settings, String test) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (String setting : settings) {
+            String[] parts = setting.split("=", 2);
+            if (parts.length < 2) {
+                throw new ExtensionConfigurationException(
+                        "@SunderTest of " + test + " has the setting '" + setting + "'; expected NAME=VALUE");
+            }
+            pairs.put(parts[0].strip(), parts[1].strip());
+        }
+        return pairs;
     }
 
     private static ClusterSettings withBrokers(ClusterSettings cluster, int brokers) {

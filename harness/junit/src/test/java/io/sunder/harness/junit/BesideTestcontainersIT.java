@@ -15,7 +15,7 @@ import org.testcontainers.utility.DockerImageName;
 /** A test that uses both its own Testcontainers container and a Sunder cluster in containers. */
 @Tag("docker")
 @Testcontainers
-@SunderTest(target = "target-broker", runtime = "docker", settings = "workload: {name: log, rate: 100}")
+@SunderTest(target = "target-broker", runtime = NodeRuntime.DOCKER, settings = "workload: {name: log, rate: 100}")
 class BesideTestcontainersIT {
     @Container
     private final GenericContainer<?> own = new GenericContainer<>(DockerImageName.parse("sunder/target-broker:local"))
@@ -25,10 +25,10 @@ class BesideTestcontainersIT {
             .waitingFor(Wait.forLogMessage("here\\n", 1));
 
     @Test
-    void bothRun(Nemesis nemesis, Run run) throws InterruptedException {
+    void bothRun(Nemesis nemesis, Run run) {
         assertTrue(own.isRunning());
         run.awaitAcknowledged(200, Duration.ofSeconds(60));
-        nemesis.kill("leader(orders-0)");
+        nemesis.kill(run.partition().leader());
         run.awaitAcknowledged(200, Duration.ofSeconds(60));
         nemesis.heal();
 

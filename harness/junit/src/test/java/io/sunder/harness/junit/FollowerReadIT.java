@@ -32,7 +32,7 @@ class FollowerReadIT {
     private static final MBeanServer METRICS = ManagementFactory.getPlatformMBeanServer();
 
     @Test
-    void eachConsumerIsServedByTheReplicaInItsRack(Run run) throws InterruptedException, JMException {
+    void eachConsumerIsServedByTheReplicaInItsRack(Run run) throws JMException {
         run.awaitAcknowledged(500, Duration.ofSeconds(30));
         Map<String, Map<String, Double>> before = bytesByConsumerAndNode();
         run.continueFor(Duration.ofSeconds(5));

@@ -69,12 +69,9 @@ class OwnClientsIT {
             admin.deleteTopics(List.of("deleted")).all().get();
 
             send(safe, "zipped");
-            links.cut("2-to-1");
-            while (nemesis.faults().get(0).witness().isEmpty()) {
-                run.continueFor(Duration.ofMillis(50));
-            }
+            links.cut(new Broker(2).linkTo(new Broker(1))).awaitEffect();
             send(plain, "zipped");
-            nemesis.kill("1");
+            nemesis.kill(new Broker(1));
             send(safe, "zipped");
         }
 
@@ -98,13 +95,13 @@ class OwnClientsIT {
         try (var careless = producer(cluster, Map.of("acks", "0"));
                 var intruder = producer(cluster, Map.of("client.id", "intruder"))) {
             send(careless, "metrics");
-            send(intruder, "orders");
+            send(intruder, run.partition().topic());
         }
 
         assertThatThrownBy(() -> assertThat(run.history()).isValid())
                 .hasMessageContainingAll(
                         "not checked: 1 record in metrics: sent with acks=0",
-                        "not checked: 1 record in orders: client intruder wrote to a topic of Sunder's workload");
+                        "not checked: 1 record in sunder-workload: client intruder wrote to a topic of Sunder's workload");
     }
 
     private static KafkaProducer<String, String> producer(Cluster cluster, Map<String, String> settings)

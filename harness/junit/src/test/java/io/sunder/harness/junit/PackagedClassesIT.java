@@ -51,7 +51,7 @@ class PackagedClassesIT {
             topics: [{name: orders, partitions: 1, replication-factor: 1, config: {min.insync.replicas: 1}}]
             workload: {name: log, rate: 100}
             """)
-    void startsAnOlderKafka(Run run) throws InterruptedException {
+    void startsAnOlderKafka(Run run) {
         run.awaitAcknowledged(150, LIMIT);
     }
 
@@ -70,7 +70,7 @@ class PackagedClassesIT {
                 config: {min.insync.replicas: 1, remote.storage.enable: true, segment.ms: 500, local.retention.ms: 300}
             workload: {name: log, rate: 100}
             """)
-    void startsTieredStorage(Run run) throws InterruptedException {
+    void startsTieredStorage(Run run) {
         run.awaitAcknowledged(150, LIMIT);
     }
 }

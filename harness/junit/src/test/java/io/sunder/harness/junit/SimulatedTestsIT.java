@@ -52,14 +52,14 @@ class SimulatedTestsIT {
         assertThat(store).isEmptyDirectory();
     }
 
-    @SunderTest(target = "kafka", runtime = "simulation", settings = """
+    @SunderTest(target = "kafka", runtime = NodeRuntime.SIMULATION, settings = """
             time-limit: 12s
             workload: {name: log, rate: 50}
             faults: [{at: 2s, kill: leader(orders-0), restart-after: 3s}]
             """)
     static class KillsALeader {
         @RepeatedTest(2)
-        void losesNothing(Run run) throws InterruptedException {
+        void losesNothing(Run run) {
             assertThat(run.history()).isValid().hasNoLostWrites();
             assertThat(run.directory().resolve("schedule.yaml")).content().contains("kill");
             assertThatThrownBy(() -> run.continueFor(Duration.ofSeconds(1))).hasMessageContaining("in simulation");
@@ -98,14 +98,14 @@ class SimulatedTestsIT {
                 .hasSameTextualContentAs(kept.resolve("simulation.json"));
     }
 
-    @SunderTest(target = "target-broker", runtime = "simulation", brokers = 1, seed = 7, settings = """
+    @SunderTest(target = "target-broker", runtime = NodeRuntime.SIMULATION, brokers = 1, seed = 7, settings = """
             time-limit: 8s
             workload: {name: log, rate: 50}
             faults: [{at: 3s, wipe: 1, restart-after: 1s}]
             """)
     static class WipesTheOnlyReplica {
         @Test
-        void runs(Run run) throws InterruptedException {
+        void runs(Run run) {
             assertThat(run.history()).hasNoLostWrites();
         }
     }
@@ -123,13 +123,13 @@ class SimulatedTestsIT {
         assertThat(store).isEmptyDirectory();
     }
 
-    @SunderTest(runtime = "simulation")
+    @SunderTest(runtime = NodeRuntime.SIMULATION)
     static class NeedsALiveCluster {
         @Test
         void runs(Cluster cluster, Run run, Nemesis nemesis) {}
     }
 
-    @SunderTest(target = "bootstrap:localhost:9092", runtime = "simulation")
+    @SunderTest(target = "bootstrap:localhost:9092", runtime = NodeRuntime.SIMULATION)
     static class UsesAnExistingCluster {
         @Test
         void runs() {}

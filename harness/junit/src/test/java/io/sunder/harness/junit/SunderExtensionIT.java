@@ -17,9 +17,9 @@ class SunderExtensionIT {
 
     @Tag("integration")
     @RepeatedTest(2)
-    void losesNothingWhenALeaderIsKilled(Nemesis nemesis, Run run) throws InterruptedException {
+    void losesNothingWhenALeaderIsKilled(Nemesis nemesis, Run run) {
         run.awaitAcknowledged(200, LIMIT);
-        nemesis.kill("leader(orders-0)");
+        nemesis.kill(run.partition().leader());
         run.awaitAcknowledged(200, LIMIT);
         nemesis.heal();
 
@@ -28,9 +28,9 @@ class SunderExtensionIT {
 
     @Test
     @Tag("ci")
-    void aCutLinkAffectsOnlyItsFollower(Cluster cluster, Links links, Run run) throws InterruptedException {
+    void aCutLinkAffectsOnlyItsFollower(Cluster cluster, Links links, Run run) {
         run.awaitAcknowledged(200, LIMIT);
-        try (ActiveFault cut = links.cut("2>1")) {
+        try (ActiveFault cut = links.cut(new Broker(2).linkTo(new Broker(1)))) {
             assertEquals(java.util.List.of("2>1"), cut.targets());
             run.awaitAcknowledged(200, LIMIT);
         }
@@ -43,10 +43,10 @@ class SunderExtensionIT {
     @Test
     @Tag("integration")
     @SunderTest(target = "target-broker", brokers = 1, seed = 5)
-    void aMethodCanHaveItsOwnSettings(Cluster cluster, Nemesis nemesis, Run run) throws InterruptedException {
+    void aMethodCanHaveItsOwnSettings(Cluster cluster, Nemesis nemesis, Run run) {
         run.awaitAcknowledged(200, LIMIT);
-        assertEquals(java.util.List.of(1), cluster.brokers());
-        nemesis.pause("1");
+        assertEquals(java.util.List.of(new Broker(1)), cluster.brokers());
+        nemesis.pause(new Broker(1));
         run.continueFor(Duration.ofSeconds(2));
         nemesis.heal();
         run.awaitAcknowledged(200, LIMIT);

@@ -38,7 +38,7 @@ class SupportedApiTest {
         List<Class<?>> types = supportedTypes();
         Set<String> supported = types.stream().map(Class::getName).collect(Collectors.toSet());
 
-        assertThat(types).contains(SunderTest.class, Links.Direction.class);
+        assertThat(types).contains(SunderTest.class, Cluster.NodeState.class);
         assertThat(types.stream().flatMap(SupportedApiTest::signatures))
                 .filteredOn(signature -> TYPE_NAME
                         .matcher(signature)

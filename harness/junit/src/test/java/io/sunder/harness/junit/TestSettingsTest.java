@@ -8,6 +8,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ class TestSettingsTest {
                         .seed());
     }
 
-    @SunderTest(runtime = "simulation")
+    @SunderTest(runtime = NodeRuntime.SIMULATION)
     private static final class InSimulation {}
 
     @Test
@@ -170,8 +171,43 @@ class TestSettingsTest {
     }
 
     @Test
-    void theWorkloadNeedsATopicOfItsOwn() {
-        assertMessage(OnlyClientTopics.class, "leave no topic for Sunder's workload");
+    void theWorkloadHasATopicThatNoApplicationUses() {
+        assertEquals(List.of("sunder-workload"), topicNames(Plain.class));
+        assertEquals(List.of("sunder-workload", "orders"), topicNames(OnlyClientTopics.class));
+    }
+
+    private static List<String> topicNames(Class<?> test) {
+        return of(test, PLAIN, Map.of()).scenario().topics().stream()
+                .map(TopicSpec::name)
+                .toList();
+    }
+
+    @SunderTest(
+            topics =
+                    @Topic(
+                            name = "orders",
+                            partitions = 2,
+                            replicas = {2, 1},
+                            config = "min.insync.replicas = 1"),
+            clientTopics = "orders",
+            properties = "num.replica.fetchers=2",
+            producer = "acks=1")
+    private static final class Typed {}
+
+    @SunderTest(properties = "num.replica.fetchers: 2")
+    private static final class NoPair {}
+
+    @Test
+    void theTypedAttributesBecomeTheScenario() {
+        var scenario = of(Typed.class, PLAIN, Map.of()).scenario();
+
+        assertEquals(List.of("orders", "sunder-workload"), topicNames(Typed.class));
+        assertEquals(
+                List.of(List.of(2, 1), List.of(2, 1)), scenario.topics().get(0).replicas());
+        assertEquals("1", scenario.topics().get(0).config().get("min.insync.replicas"));
+        assertEquals("2", scenario.cluster().properties().get("num.replica.fetchers"));
+        assertEquals("1", scenario.workload().get(Workload.PRODUCER).get("acks"));
+        assertMessage(NoPair.class, "expected NAME=VALUE");
     }
 
     @Test

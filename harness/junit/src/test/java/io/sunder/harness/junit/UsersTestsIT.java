@@ -1,7 +1,6 @@
 package io.sunder.harness.junit;
 
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -71,7 +69,7 @@ class UsersTestsIT {
     @SunderTest(target = "target-broker")
     static class OneOfTwoFails {
         @Test
-        void fails(Run run) throws InterruptedException {
+        void fails(Run run) {
             run.awaitAcknowledged(50, LIMIT);
             Assertions.fail("the test's own complaint");
         }
@@ -99,11 +97,11 @@ class UsersTestsIT {
             """)
     static class OnADefectiveBroker {
         @Test
-        void runs(Nemesis nemesis, Run run) throws InterruptedException {
+        void runs(Links links, Nemesis nemesis, Run run) {
             run.awaitAcknowledged(100, LIMIT);
-            nemesis.inject("stall: {from: followers(orders-0), to: leader(orders-0)}");
+            links.stall(run.partition().followers().linkTo(run.partition().leader()));
             run.awaitAcknowledged(400, LIMIT);
-            nemesis.kill("leader(orders-0)");
+            nemesis.kill(run.partition().leader());
             run.continueFor(Duration.ofSeconds(3));
             nemesis.heal();
             run.awaitAcknowledged(100, LIMIT);
@@ -123,8 +121,8 @@ class UsersTestsIT {
             settings = "topics: [{name: orders, partitions: 1, replication-factor: 1, replicas: [[1]]}]")
     static class PrintsTheVerdict {
         @Test
-        void runs(Links links, Run run) throws InterruptedException {
-            links.stall("2>3").heal();
+        void runs(Links links, Run run) {
+            links.stall(new Broker(2).linkTo(new Broker(3))).heal();
             System.out.println(run.history().verdict().outcome());
         }
     }
@@ -139,7 +137,7 @@ class UsersTestsIT {
     @SunderTest(target = "target-broker", brokers = 1, clientTopics = "payments")
     static class ForgetsToConnect {
         @Test
-        void runs(Run run) throws InterruptedException {
+        void runs(Run run) {
             assertThat(run.history()).isValid().hasNoLostWrites();
         }
     }
@@ -180,10 +178,10 @@ class UsersTestsIT {
     @SunderTest(target = "target-broker")
     static class InjectsTooLate {
         @Test
-        void runs(Nemesis nemesis, Run run) throws InterruptedException {
+        void runs(Nemesis nemesis, Run run) {
             assertThat(run.history()).isValid();
             nemesis.heal();
-            nemesis.kill("1");
+            nemesis.kill(new Broker(1));
         }
     }
 
@@ -200,12 +198,12 @@ class UsersTestsIT {
     @SunderTest(target = "target-broker")
     abstract static class Annotated {
         @BeforeEach
-        void awaitWrites(Run run) throws InterruptedException {
+        void awaitWrites(Run run) {
             run.awaitAcknowledged(50, LIMIT);
         }
 
         @AfterEach
-        void complain(Cluster cluster) throws InterruptedException {
+        void complain(Cluster cluster) {
             Assertions.fail("afterwards " + cluster.brokers().size() + " brokers");
         }
     }
@@ -214,7 +212,7 @@ class UsersTestsIT {
         @Nested
         class Inside {
             @Test
-            void isServed(Run run) throws InterruptedException {
+            void isServed(Run run) {
                 assertTrue(run.acknowledged() >= 50);
             }
         }
@@ -232,6 +230,7 @@ class UsersTestsIT {
     @SunderTest(target = "target-broker", clientTopics = "payments")
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class SharesACluster {
+        private static final Partition PAYMENTS = new Partition("payments", 0);
         private static KafkaProducer<String, String> producer;
 
         @BeforeAll
@@ -251,21 +250,21 @@ class UsersTestsIT {
         void aKillsTheLeader(Cluster cluster, Nemesis nemesis, Run run) throws Exception {
             producer.send(new ProducerRecord<>("payments", 0, "k", "first")).get();
             run.awaitAcknowledged(50, LIMIT);
-            OptionalInt old = cluster.leader("payments-0");
-            nemesis.kill("leader(payments-0)");
-            await().atMost(LIMIT).until(() -> cluster.leader("payments-0"), now -> now.isPresent() && !now.equals(old));
+            Broker old = cluster.awaitLeader(PAYMENTS);
+            nemesis.kill(old);
+            cluster.awaitNewLeader(PAYMENTS, old);
             producer.send(new ProducerRecord<>("payments", 0, "k", "second")).get();
         }
 
         @Test
-        void bFails(Nemesis nemesis) throws InterruptedException {
-            nemesis.kill("1");
+        void bFails(Nemesis nemesis) {
+            nemesis.kill(new Broker(1));
             Assertions.fail("leaves a broker down");
         }
 
         @Test
         void cFindsAHealedCluster(Cluster cluster, Run run) throws Exception {
-            assertEquals(3, cluster.isr("payments-0").size());
+            assertEquals(3, cluster.isr(PAYMENTS).size());
             producer.send(new ProducerRecord<>("payments", 0, "k", "third")).get();
             assertThat(run.history()).isValid().hasNoLostWrites();
         }
@@ -293,7 +292,7 @@ class UsersTestsIT {
         void killsALeader(Nemesis nemesis, Run run) throws Exception {
             BOTH.await(60, TimeUnit.SECONDS);
             run.awaitAcknowledged(200, LIMIT);
-            nemesis.kill("leader(orders-0)");
+            nemesis.kill(run.partition().leader());
             run.awaitAcknowledged(200, LIMIT);
             nemesis.heal();
             BOTH.await(60, TimeUnit.SECONDS);
@@ -305,7 +304,7 @@ class UsersTestsIT {
             BOTH.await(60, TimeUnit.SECONDS);
             run.awaitAcknowledged(200, LIMIT);
             BOTH.await(60, TimeUnit.SECONDS);
-            for (int broker : cluster.brokers()) {
+            for (Broker broker : cluster.brokers()) {
                 assertEquals("RUNNING", cluster.state(broker).name());
             }
             assertThat(run.history()).isValid();

@@ -119,6 +119,7 @@ public final class ExternalWrites {
                 losses.stream().mapToLong(Findings::count).sum(),
                 losses.stream().findFirst().map(found -> found.examples().get(0).explanation()),
                 unchecked(summary),
+                refused(),
                 missedFaults(),
                 history.header().flatMap(HistoryHeader::application).isPresent());
         findings.forEach(report::add);
@@ -130,6 +131,15 @@ public final class ExternalWrites {
         coverage.unchecked().stream()
                 .filter(part -> isGap(part.reason()))
                 .forEach(part -> reportGap(part, summary, report));
+    }
+
+    private SortedMap<String, Long> refused() {
+        SortedMap<String, Long> byTopic = new TreeMap<>();
+        batches.writes()
+                .forEach((partition, writes) ->
+                        byTopic.merge(HeaderTopic.nameOf(partition), writes.refusedRecords(), Long::sum));
+        byTopic.values().removeIf(count -> count == 0);
+        return byTopic;
     }
 
     private void report(ClientCoverage coverage, long forbidden, Report report) {

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Collects the writes of external clients from the entries of a trace. A response counts only if a broker sent it and the
@@ -39,6 +40,7 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
     public static final class Writes {
         private final Map<Identity, Moment> firstAttempts = new HashMap<>();
         private final Map<Place, ProducedBatch> acknowledged = new LinkedHashMap<>();
+        private final Map<Identity, Integer> refused = new HashMap<>();
         private long unacknowledgedRecords;
 
         /** Returns the acknowledged batches in order. A batch that was acknowledged twice at one offset appears once. */
@@ -54,6 +56,13 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
         /** Returns the batch with this identity that was acknowledged at an offset, if there is one. */
         public Optional<ProducedBatch> acknowledged(Identity identity, long baseOffset) {
             return Optional.ofNullable(acknowledged.get(new Place(identity, baseOffset)));
+        }
+
+        /** Returns the number of records in the batches that were refused, and that no retry got acknowledged. */
+        public long refusedRecords() {
+            Map<Identity, Integer> never = new HashMap<>(refused);
+            acknowledged.keySet().forEach(place -> never.remove(place.identity));
+            return never.values().stream().mapToLong(Integer::longValue).sum();
         }
 
         /** Returns the number of records that were sent with acks=0. */
@@ -112,11 +121,29 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
         } else if (message.body() instanceof TransactionApi.Request request && message.fromNode() < 0) {
             request.transactions().forEach(step -> transaction(message, step));
         } else if (requests.containsKey(message.request()) || commits.containsKey(message.request())) {
+            noteRefusals(message);
             if (message.handling() == TraceMessage.Handling.FORWARDED) {
                 response(message);
             } else if (message.handling() == TraceMessage.Handling.HELD) {
                 heldResponses.put(message.sequence(), message);
             }
+        }
+    }
+
+    /** An error that a fault has injected counts too, because the client cannot tell. */
+    private void noteRefusals(TraceMessage message) {
+        TraceMessage request = requests.get(message.request());
+        if (request != null && request.body() instanceof ProduceApi.Request produce) {
+            Set<String> failed = message.body().partitions().stream()
+                    .filter(result -> !result.error().equals(MessageBody.NO_ERROR))
+                    .map(MessageBody.Part::partition)
+                    .collect(Collectors.toSet());
+            produce.partitions().stream()
+                    .filter(part -> failed.contains(part.partition()) && isExternal.test(request, part.partition()))
+                    .forEach(part -> part.batches()
+                            .forEach(batch -> Objects.requireNonNull(writes.get(part.partition()))
+                                    .refused
+                                    .put(Identity.of(batch), records(batch))));
         }
     }
 

@@ -1,0 +1,23 @@
+package io.sunder.harness.junit;
+
+/** The errors of Kafka's protocol that tests usually inject. {@link Nemesis#inject} accepts all others. */
+public enum ErrorCode {
+    NOT_LEADER_OR_FOLLOWER,
+    NOT_ENOUGH_REPLICAS,
+    NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+    REQUEST_TIMED_OUT,
+    KAFKA_STORAGE_ERROR,
+    UNKNOWN_TOPIC_OR_PARTITION,
+    MESSAGE_TOO_LARGE,
+    TOPIC_AUTHORIZATION_FAILED,
+    OFFSET_OUT_OF_RANGE,
+    NOT_COORDINATOR,
+    COORDINATOR_NOT_AVAILABLE,
+    REBALANCE_IN_PROGRESS,
+    ILLEGAL_GENERATION,
+    UNKNOWN_MEMBER_ID,
+    CONCURRENT_TRANSACTIONS,
+    INVALID_TXN_STATE,
+    PRODUCER_FENCED,
+    UNKNOWN_SERVER_ERROR
+}

@@ -1,0 +1,81 @@
+package io.sunder.harness.junit;
+
+import static io.sunder.harness.junit.SunderAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.history.Guarantee;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Injects each fault that has a method of its own. */
+@Tag("integration")
+@ResourceLock("Kafka clients of this JVM")
+class TypedFaultsIT {
+
+    /** The example of the guide, except that it expects the loss. */
+    @Test
+    @SunderTest(
+            topics =
+                    @Topic(
+                            name = "orders",
+                            config = {"min.insync.replicas=1", "unclean.leader.election.enable=true"}))
+    void thePartitionOfTheTutorialLosesRecords(Cluster cluster, Links links, Nemesis nemesis, Run run) {
+        Partition orders = run.partition();
+        Broker leader = cluster.awaitLeader(orders);
+
+        links.cut(orders.followers().linkTo(leader));
+        cluster.awaitIsrSize(orders, 1);
+        run.awaitAcknowledged(100);
+        nemesis.kill(leader);
+        cluster.awaitNewLeader(orders, leader);
+        nemesis.heal();
+
+        assertThat(run.history()).isValid().breaks(Guarantee.DURABILITY);
+    }
+
+    @Test
+    @SunderTest(target = "target-broker", settings = "workload: {name: log, rate: 100}")
+    void eachMethodHasAnEffect(Cluster cluster, Links links, Nemesis nemesis, Run run) {
+        Partition partition = run.partition();
+        Link fetch = partition.follower().linkTo(partition.leader());
+        Messages sends = partition
+                .leader()
+                .linkFromClients()
+                .requests(Api.PRODUCE)
+                .of(partition)
+                .first(1);
+        Duration brief = Duration.ofMillis(50);
+        List<Supplier<ActiveFault>> faults = List.of(
+                () -> links.blackhole(fetch.responses()),
+                () -> links.stall(fetch.requests()),
+                () -> links.delay(fetch, brief, brief),
+                () -> links.losePackets(fetch, 50),
+                () -> links.throttle(fetch, 1),
+                () -> links.reset(fetch, brief),
+                () -> links.hold(fetch.responses(Api.FETCH)),
+                () -> links.delay(sends, brief),
+                () -> links.drop(sends),
+                () -> links.close(sends),
+                () -> links.fail(sends, ErrorCode.NOT_ENOUGH_REPLICAS),
+                () -> nemesis.elect(partition.inSyncFollower(), partition),
+                () -> nemesis.isolate(partition.follower()),
+                () -> nemesis.pause(partition.follower().and(Nodes.controller())),
+                () -> nemesis.stop(Nodes.anyBroker()),
+                () -> nemesis.loseUnflushed(partition.follower()),
+                () -> nemesis.corruptLog(partition.follower(), partition),
+                () -> nemesis.wipe(partition.follower()));
+
+        for (Supplier<ActiveFault> fault : faults) {
+            run.awaitAcknowledged(20);
+            cluster.awaitIsrSize(partition, 3);
+            fault.get().awaitEffect().heal();
+        }
+
+        assertEquals(faults.size(), nemesis.faults().size());
+        assertThat(run.history()).isValid();
+    }
+}
