@@ -29,6 +29,8 @@ public record FaultyStep(long sequence, long timeNanos, List<Long> messages, Opt
         COMMIT_BEFORE_RESULT,
         /** An instance committed the offset of an input and kept running, but never produced or stored the result. */
         RESULT_DROPPED,
+        /** An instance ended while it handled an input, and the next one committed that input without a result. */
+        SKIPPED_AFTER_RESTART,
         /** An instance committed the offset of an input, although a write of its results failed or got no response. */
         RESULT_WRITE_FAILED,
         /** An instance committed the offset of an input, although it sent its results with acks=0. */

@@ -46,7 +46,7 @@ public final class TerminalVerdict {
                 .amberIf(guarantees.hasAllowedDamage());
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         List<String> reasons = verdict.reasons();
-        summary.addAll(Rank.ESSENTIAL, "cause", reasons.subList(0, Math.min(1, reasons.size())), 1);
+        reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));
         reasons.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "cause", step));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.application;
 
 import io.sunder.histories.check.timeline.ApplicationTimeline;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Incarnation;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.ApplicationResult.Position;
@@ -92,6 +93,7 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     private final Map<String, List<Resumption>> resumptions = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
     private final Map<Position, Write> writers = new HashMap<>();
+    private final Map<Incarnation, List<Exchange>> produceRequests = new HashMap<>();
     private boolean hasGap;
     private Optional<TraceGap> firstLoss = Optional.empty();
 
@@ -128,6 +130,9 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
         holdIfNeeded(exchange, exchange.request());
         MessageBody body = exchange.request().body();
         if (body instanceof ProduceApi.Request request) {
+            produceRequests
+                    .computeIfAbsent(exchange.sender(), any -> new ArrayList<>())
+                    .add(exchange);
             request.partitions().stream()
                     .filter(part -> contract.isOutput(part.partition()))
                     .forEach(part -> part.batches()
@@ -266,6 +271,14 @@ final class ApplicationTrace implements Consumer<TraceEntry> {
     /** Returns the writes to the topics of an output. */
     List<Write> writes(ApplicationContract.Output output) {
         return writes.stream().filter(write -> output.contains(write.partition)).toList();
+    }
+
+    /** Returns the last Produce request of an instance, to any topic, that a broker may have appended. */
+    Optional<Exchange> lastProduceOf(Incarnation instance) {
+        return produceRequests.getOrDefault(instance, List.of()).stream()
+                .filter(exchange -> exchange.request().body().partitions().stream()
+                        .anyMatch(part -> exchange.mayHaveSucceeded(part.partition())))
+                .reduce((earlier, later) -> later);
     }
 
     /** Returns the last write that a broker acknowledged at a position. */

@@ -7,14 +7,18 @@ import io.sunder.histories.check.application.Inputs.Input;
 import io.sunder.histories.check.application.MissingWrites.Fate;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Incarnation;
+import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.history.ApplicationContract.Output;
+import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.event.ApplicationResult.Position;
+import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -98,6 +102,7 @@ final class LossCauses {
                 .or(() -> first.apply(Fate.REJECTED).map(write -> rejected(loss, write)))
                 .or(() -> interrupted(loss))
                 .or(() -> first.apply(Fate.UNCONFIRMED).map(write -> unconfirmed(loss, write)))
+                .or(() -> skippedAfterRestart(loss))
                 .or(() -> Optional.of(dropped(loss)));
     }
 
@@ -199,15 +204,64 @@ final class LossCauses {
                 || finished.stream()
                         .anyMatch(offsets -> offsets.subSet(loss.input.offset(), false, committedEnd, false)
                                 .isEmpty());
-        return timeline.interruptions(loss.instance()).stream()
-                .filter(change -> outstanding && change.value().state().isTerminal())
-                .findFirst()
+        return endOf(loss.instance())
+                .filter(end -> outstanding)
                 .map(end -> cause(
                         Mechanism.COMMIT_BEFORE_RESULT,
                         loss,
                         committed(loss.commit) + " before it " + verb() + " the result for " + loss.input.offset()
                                 + ", and " + Cause.describe(end),
                         loss.commit.exchange().request()));
+    }
+
+    /** Follows every earlier attempt at the input that ended with its instance. */
+    private Optional<Cause> skippedAfterRestart(Loss loss) {
+        Map<Incarnation, Fetch> earlier = new LinkedHashMap<>();
+        activity.apply(loss.input.partition()).fetchesOf(loss.input.offset()).stream()
+                .filter(fetch ->
+                        fetch.response().sequence() < loss.fetch.response().sequence())
+                .forEach(fetch -> earlier.putIfAbsent(fetch.exchange().sender(), fetch));
+        earlier.remove(loss.instance());
+        List<String> attempts = new ArrayList<>();
+        List<Exchange> evidence = new ArrayList<>();
+        earlier.forEach((instance, fetch) -> endOf(instance).ifPresent(end -> {
+            Optional<Exchange> write = trace.lastProduceOf(instance)
+                    .filter(last -> last.sequence() > fetch.response().sequence());
+            attempts.add(
+                    instance.describe() + " fetched offset " + loss.input.offset() + " of " + loss.input.partition()
+                            + " at " + Extent.seconds(fetch.response().timeNanos())
+                            + write.map(last -> ", last wrote to " + partitionsOf(last) + ",")
+                                    .orElse("")
+                            + " and " + Cause.describe(end));
+            evidence.add(fetch.exchange());
+            write.ifPresent(evidence::add);
+        }));
+        if (attempts.isEmpty()) {
+            return Optional.empty();
+        }
+        Incarnation culprit = evidence.get(evidence.size() - 1).sender();
+        evidence.addAll(List.of(loss.fetch.exchange(), loss.commit.exchange()));
+        String text = String.join("; ", attempts) + "; " + loss.instance().describe() + " fetched it again at "
+                + Extent.seconds(loss.fetch.response().timeNanos()) + ", and committed offset " + loss.commit.offset()
+                + " without its result";
+        return Optional.of(new Cause(
+                Mechanism.SKIPPED_AFTER_RESTART,
+                culprit,
+                text,
+                loss.commit.exchange().request(),
+                evidence));
+    }
+
+    private Optional<Recorded<InstanceChanged>> endOf(Incarnation instance) {
+        return timeline.interruptions(instance).stream()
+                .filter(change -> change.value().state().isTerminal())
+                .findFirst();
+    }
+
+    private static String partitionsOf(Exchange produce) {
+        return produce.request().body().partitions().stream()
+                .map(MessageBody.Part::partition)
+                .collect(Collectors.joining(" and "));
     }
 
     private Cause dropped(Loss loss) {

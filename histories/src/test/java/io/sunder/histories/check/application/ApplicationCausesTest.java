@@ -107,6 +107,20 @@ class ApplicationCausesTest {
     }
 
     @Test
+    void anInputThatIsSkippedAfterAKillHasBothAttemptsInItsCause() throws IOException {
+        assertCause(
+                Mechanism.SKIPPED_AFTER_RESTART,
+                "instance 2 fetched offset 1 of in-0 at 3.0 s and was killed at 4.0 s; instance 1 fetched it again at"
+                        + " 5.0 s, and committed offset 3 without its result",
+                ApplicationRun.sink()
+                        .fetch(2, 0, 1)
+                        .instance(2, KILLED)
+                        .fetch(1, 0, 2)
+                        .commit(1, 3),
+                stored(10, 12));
+    }
+
+    @Test
     void theShutdownAtTheEndOfTheRunExplainsNothing() throws IOException {
         assertCause(
                 Mechanism.RESULT_DROPPED,

@@ -11,6 +11,8 @@ public enum Fact {
             "an instance committed the offset of an input, and ended before it had produced or stored the result"),
     RESULT_DROPPED(
             "an instance committed the offset of an input and kept running, but never produced or stored the result"),
+    SKIPPED_AFTER_RESTART(
+            "an instance ended while it handled an input, and the next one committed that input without a result"),
     RESULT_WRITE_FAILED(
             "an instance committed the offset of an input, although a write of its results failed or got no response"),
     RESULT_UNACKNOWLEDGED("an instance committed the offset of an input, although it sent its results with acks=0"),

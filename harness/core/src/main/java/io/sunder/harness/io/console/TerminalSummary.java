@@ -16,6 +16,7 @@ public final class TerminalSummary {
     public static final int MAX_ROWS = 23;
     private static final int LABEL_WIDTH = 10;
     private static final int MAX_ROWS_PER_STATEMENT = 4;
+    private static final int ALL_ROWS = Integer.MAX_VALUE;
     private static final String ELLIPSIS = " ...";
 
     /** The order in which statements get rows. */
@@ -63,6 +64,12 @@ public final class TerminalSummary {
     public TerminalSummary add(Rank rank, String label, String text) {
         statements.add(
                 new Statement(rank, label, Printable.line(text), Colour.PLAIN, LABEL_WIDTH, MAX_ROWS_PER_STATEMENT));
+        return this;
+    }
+
+    /** Adds an essential statement that is never shortened. */
+    public TerminalSummary addInFull(String label, String text) {
+        statements.add(new Statement(Rank.ESSENTIAL, label, Printable.line(text), Colour.PLAIN, LABEL_WIDTH, ALL_ROWS));
         return this;
     }
 
@@ -143,7 +150,10 @@ public final class TerminalSummary {
         Predicate<Integer> required = i -> statements.get(i).rank != Rank.OPTIONAL;
         int free = rows;
         for (int i : byRank) {
-            if (required.test(i) && free > 0) {
+            if (statements.get(i).maxRows == ALL_ROWS) {
+                granted[i] = wrap("", statements.get(i), width).size();
+                free -= granted[i];
+            } else if (required.test(i) && free > 0) {
                 granted[i] = 1;
                 free--;
             }
