@@ -2,6 +2,7 @@ package io.sunder.histories.history;
 
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -53,6 +54,8 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
      *
      * @param writes the topics, of which any may have a result; empty for a sink, which stores its results outside Kafka
      * @param identicalDuplicates whether the copies of a result must have the same content
+     * @param maxDeadLettersPercent the share of the inputs that may become dead letters for any reason; if empty, only
+     *     those may that do so without faults
      */
     public record Output(
             String name,
@@ -61,7 +64,8 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
             Order order,
             Compare compare,
             Expected expected,
-            boolean identicalDuplicates) {
+            boolean identicalDuplicates,
+            Optional<Integer> maxDeadLettersPercent) {
         public Output {
             writes = List.copyOf(writes);
         }
@@ -90,6 +94,7 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
             if (!name.equals(defaultName(writes))) {
                 node.put("name", name);
             }
+            maxDeadLettersPercent.ifPresent(percent -> node.put("max-dead-letters-percent", percent));
             return identicalDuplicates ? node.put("identical-duplicates", true) : node;
         }
 
@@ -104,7 +109,8 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
                     StrictJson.field(node, "compare", Compare.class).orElse(Compare.ALL),
                     StrictJson.field(node, "expected", Expected.class).orElse(Expected.ONE_PER_INPUT),
                     StrictJson.field(node, "identical-duplicates", Boolean.class)
-                            .orElse(false));
+                            .orElse(false),
+                    StrictJson.field(node, "max-dead-letters-percent", Integer.class));
         }
     }
 

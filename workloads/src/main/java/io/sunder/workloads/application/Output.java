@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
  * @param orderedPerKey whether the results of one input key must appear in the order of their inputs
  * @param identicalDuplicates whether the copies of a result must have the same content
  * @param deadLetters the topics to which the application writes an input that it rejects, instead of a result
+ * @param maxDeadLettersPercent see {@link ApplicationContract.Output}
  */
 public record Output(
         String name,
@@ -25,7 +26,8 @@ public record Output(
         Compare compare,
         ComparedContent content,
         boolean identicalDuplicates,
-        List<String> deadLetters) {
+        List<String> deadLetters,
+        Optional<Integer> maxDeadLettersPercent) {
     public Output {
         deadLetters = List.copyOf(deadLetters);
     }
@@ -77,7 +79,8 @@ public record Output(
                 orderedPerKey ? ApplicationContract.Order.PER_KEY : ApplicationContract.Order.NONE,
                 compare,
                 isOnePerInput() ? ApplicationContract.Expected.ONE_PER_INPUT : ApplicationContract.Expected.RECORDED,
-                identicalDuplicates);
+                identicalDuplicates,
+                maxDeadLettersPercent);
     }
 
     Output replacing(BiFunction<String, String, String> command) {
@@ -95,6 +98,7 @@ public record Output(
                 compare,
                 content,
                 identicalDuplicates,
-                deadLetters);
+                deadLetters,
+                maxDeadLettersPercent);
     }
 }

@@ -38,7 +38,8 @@ final class Applications {
                         compare,
                         content,
                         false,
-                        List.of())),
+                        List.of(),
+                        Optional.empty())),
                 Optional.empty());
     }
 }

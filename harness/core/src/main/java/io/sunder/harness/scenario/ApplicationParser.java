@@ -327,7 +327,10 @@ final class ApplicationParser {
                     (expected(get("expected")) instanceof Expected.OnePerInput ? with("dead-letters") : own)
                             .find("dead-letters")
                             .map(value -> ApplicationParser.topics(value, reads))
-                            .orElse(List.of()));
+                            .orElse(List.of()),
+                    with("max-dead-letters-percent")
+                            .find("max-dead-letters-percent")
+                            .map(value -> value.integer(0, 100)));
             requireConsistent(output);
             return output;
         }

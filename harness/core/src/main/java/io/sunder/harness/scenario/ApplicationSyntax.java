@@ -173,6 +173,10 @@ public final class ApplicationSyntax {
                             "With `identical`, duplicates that differ in content are a violation.")
                     .orElse("any"),
             key("dead-letters", TOPICS, "The topic or topics that get a rejected input instead of its result."),
+            key(
+                    "max-dead-letters-percent",
+                    ScalarSyntax.integer(0, 100),
+                    "The share of the inputs that may become dead letters. Without it, only those may that do so without faults."),
             key("decode", NOT_BLANK, "A command that converts the records of a topic to text."));
 
     static final MappingSyntax OUTPUT = MappingSyntax.of(

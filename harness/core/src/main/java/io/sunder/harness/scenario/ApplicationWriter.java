@@ -115,15 +115,26 @@ final class ApplicationWriter {
                 ? YamlMapping.of("topic", topics.names(), "decode", topics.decode())
                 : YamlMapping.of("results", ((Output.Sink) output.place()).command());
         entries.putAll(YamlMapping.of(
-                "name", YamlMapping.unless(ApplicationContract.Output.defaultName(output.topics()), output.name()),
-                "guarantee", output.guarantee(),
-                "id", written(output.id()),
-                "order", Optional.of(ApplicationSyntax.PER_KEY).filter(any -> output.orderedPerKey()),
-                "expected", written(output.expected()),
-                "compare", YamlMapping.unless(Compare.ALL, output.compare()),
-                "content", written(output.content()),
-                "duplicates", Optional.of(ApplicationSyntax.IDENTICAL).filter(any -> output.identicalDuplicates()),
-                "dead-letters", YamlMapping.unless(List.of(), output.deadLetters())));
+                "name",
+                YamlMapping.unless(ApplicationContract.Output.defaultName(output.topics()), output.name()),
+                "guarantee",
+                output.guarantee(),
+                "id",
+                written(output.id()),
+                "order",
+                Optional.of(ApplicationSyntax.PER_KEY).filter(any -> output.orderedPerKey()),
+                "expected",
+                written(output.expected()),
+                "compare",
+                YamlMapping.unless(Compare.ALL, output.compare()),
+                "content",
+                written(output.content()),
+                "duplicates",
+                Optional.of(ApplicationSyntax.IDENTICAL).filter(any -> output.identicalDuplicates()),
+                "dead-letters",
+                YamlMapping.unless(List.of(), output.deadLetters()),
+                "max-dead-letters-percent",
+                output.maxDeadLettersPercent()));
         return entries;
     }
 

@@ -33,6 +33,7 @@ import io.sunder.histories.verdict.ApplicationSummary.OutputCounts;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -136,9 +137,14 @@ public final class ApplicationCheck {
         if (actual.isEmpty() || expected.isEmpty()) {
             return 0;
         }
-        Set<Optional<String>> deadLetters = deadLetters(position);
-        ResultComparison comparison =
-                new ResultComparison(history, output, inputs, expected.get(), actual.get(), deadLetters);
+        Set<Optional<String>> deadLetters = deadLetters(ResultSet.DEAD_LETTERS, position);
+        ResultComparison comparison = new ResultComparison(
+                history,
+                output,
+                inputs,
+                expected.get(),
+                actual.get(),
+                judged(deadLetters, position, expected.get().size()));
         List<ResultAnomaly> anomalies = new ArrayList<>(comparison.anomalies());
         anomalies.addAll(reordered(output, comparison, actual.get(), report));
         if (!anomalies.isEmpty()) {
@@ -151,6 +157,7 @@ public final class ApplicationCheck {
                 Explanation explanation = explanations.of(anomaly);
                 findings.add(anomaly, explanation);
                 restsOnTimeout |= anomaly.kind() == AnomalyKind.LOST_RESULT
+                        && anomaly.input().filter(comparison::isDeadLetter).isEmpty()
                         && explanation
                                 .cause()
                                 .filter(ResultExplanations::provesLoss)
@@ -188,15 +195,27 @@ public final class ApplicationCheck {
                 .map(Recorded::value);
     }
 
-    private Set<Optional<String>> deadLetters(int output) {
+    /** Without a limit or a fault-free run, the dead letters cannot be judged, and the verdict is unknown. */
+    private DeadLetters judged(Set<Optional<String>> letters, int output, long inputCount) {
+        Optional<Integer> limit = contract.outputs().get(output).maxDeadLettersPercent();
+        if (limit.isPresent()) {
+            return DeadLetters.limitedTo(letters, limit.get(), inputCount);
+        }
+        boolean comparable = !letters.isEmpty()
+                && results(ResultSet.FAULT_FREE_DEAD_LETTERS, output).isPresent();
+        return DeadLetters.comparedWith(
+                letters, comparable ? deadLetters(ResultSet.FAULT_FREE_DEAD_LETTERS, output) : letters);
+    }
+
+    private Set<Optional<String>> deadLetters(ResultSet set, int output) {
         return timeline
-                .results(ResultSet.DEAD_LETTERS, output)
+                .results(set, output)
                 .filter(any -> contract.outputs().get(output).expected() == Expected.ONE_PER_INPUT)
                 .orElse(List.of())
                 .stream()
                 .map(letter -> letter.value().id())
                 .filter(Optional::isPresent)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private Optional<List<ApplicationResult>> expected(int output) {
@@ -358,6 +377,6 @@ public final class ApplicationCheck {
                 timeline.results(ResultSet.ACTUAL, output).stream()
                         .mapToLong(List::size)
                         .findFirst(),
-                deadLetters(output).size());
+                deadLetters(ResultSet.DEAD_LETTERS, output).size());
     }
 }

@@ -38,7 +38,7 @@ final class ResultComparison {
     private final Map<Optional<String>, List<ApplicationResult>> expected = new LinkedHashMap<>();
     private final Map<Optional<String>, List<Recorded<ApplicationResult>>> actual = new LinkedHashMap<>();
     private final List<Recorded<ApplicationResult>> actualResults;
-    private final Set<Optional<String>> deadLetters;
+    private final DeadLetters deadLetters;
     private final boolean comparesContent;
     private final boolean idsNameInputs;
     private final boolean ambiguousInput;
@@ -51,7 +51,7 @@ final class ResultComparison {
             Inputs inputs,
             List<ApplicationResult> expectedResults,
             List<Recorded<ApplicationResult>> actualResults,
-            Set<Optional<String>> deadLetters) {
+            DeadLetters deadLetters) {
         this.history = history;
         this.actualResults = actualResults;
         this.deadLetters = deadLetters;
@@ -94,6 +94,10 @@ final class ResultComparison {
     /** Returns the input that a result's id names. The id of an aggregate names none. */
     Optional<Input> inputOf(Optional<String> id) {
         return id.filter(any -> idsNameInputs).flatMap(inputs::withId);
+    }
+
+    boolean isDeadLetter(Input input) {
+        return deadLetters.all().contains(Optional.of(input.id().text()));
     }
 
     /** Returns the actual results of an input. */
@@ -192,7 +196,7 @@ final class ResultComparison {
                     doubtAboutAggregate(input));
         }
         // A result with the wrong content takes the place of the right one.
-        if (missing > wrong.size() && !deadLetters.contains(id)) {
+        if (missing > wrong.size() && !deadLetters.excuse(id)) {
             lost(id, input, missing - wrong.size());
         }
     }
@@ -268,8 +272,12 @@ final class ResultComparison {
                                 one -> inputs.reusedOffsets(one.partition()).contains(one.offset()))
                         .map(one -> "the broker had another input at " + one.describe() + " before"))
                 .or(() -> cleanedOutput(input, count));
-        String description = (count == 1 ? "the result " : count + " results ") + subject(id, input)
-                + (count == 1 ? " is" : " are") + " missing, although the application has finished its input";
+        String description = (count == 1 ? "the result " : count + " results ")
+                + subject(id, input)
+                + (count == 1 ? " is" : " are")
+                + (deadLetters.all().contains(id)
+                        ? " missing: its input is a dead letter " + deadLetters.objection()
+                        : " missing, although the application has finished its input");
         anomalies.add(new ResultAnomaly(AnomalyKind.LOST_RESULT, ruling(doubt), input, List.of(), count, description));
     }
 

@@ -38,6 +38,7 @@ final class ResultExplanations {
     private final ApplicationTrace trace;
     private final Inputs inputs;
     private final InputPlaces places;
+    private final ResultComparison comparison;
 
     private final LossCauses losses;
     private final ExtraResultCauses extras;
@@ -61,6 +62,7 @@ final class ResultExplanations {
         this.trace = trace;
         this.inputs = inputs;
         this.places = places;
+        this.comparison = comparison;
 
         this.losses = new LossCauses(output, timeline, trace, places, comparison);
         this.extras = new ExtraResultCauses(output, timeline, trace);
@@ -78,8 +80,9 @@ final class ResultExplanations {
     }
 
     Explanation of(ResultAnomaly anomaly) {
-        Optional<Input> input =
-                anomaly.input().filter(any -> anomaly.ruling().anomalyClass() != AnomalyClass.UNDECIDED);
+        Optional<Input> input = anomaly.input()
+                .filter(any -> anomaly.ruling().anomalyClass() != AnomalyClass.UNDECIDED)
+                .filter(one -> anomaly.kind() != AnomalyKind.LOST_RESULT || !comparison.isDeadLetter(one));
         Optional<Cause> cause = input.flatMap(one -> cause(anomaly, one));
         String text = cause.map(Cause::text).orElse(anomaly.description())
                 + input.filter(one -> cause.isPresent() && !lastStage(one).equals(one))

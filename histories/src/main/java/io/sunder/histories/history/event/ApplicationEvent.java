@@ -70,6 +70,8 @@ public sealed interface ApplicationEvent extends ObserverEvent {
         EXPECTED,
         /** The inputs that it rejected, and wrote to an output's dead-letter topics instead. */
         DEAD_LETTERS,
+        /** The dead letters of the same input without faults. */
+        FAULT_FREE_DEAD_LETTERS,
         /** The records with the id of an input in its other topics. They only explain where a result went. */
         ELSEWHERE
     }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,7 +147,37 @@ class SeveralOutputsTest {
         send(ACKNOWLEDGED, ACKNOWLEDGED, ACKNOWLEDGED);
         events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2)));
 
+        events.addAll(Results.chunks(ResultSet.FAULT_FREE_DEAD_LETTERS, 0, stored(2)));
+
         assertThat(violations(check(stored(1), stored(1, 3)))).containsExactly("lost-result 2");
+    }
+
+    @Test
+    void aDeadLetterThatOnlyAFaultHasCausedIsALoss() throws IOException {
+        send(ACKNOWLEDGED, ACKNOWLEDGED, ACKNOWLEDGED);
+        events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2, 3)));
+        events.addAll(Results.chunks(ResultSet.FAULT_FREE_DEAD_LETTERS, 0, stored(2)));
+
+        Verdict verdict = check(stored(1), stored(1, 2, 3));
+
+        assertThat(violations(verdict)).containsExactly("lost-result 1");
+        assertThat(verdict.reasons().get(0)).contains("dead letter only because of a fault");
+    }
+
+    @Test
+    void deadLettersWithoutAComparisonOrALimitAreUnknown() throws IOException {
+        send(ACKNOWLEDGED, ACKNOWLEDGED);
+        events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2)));
+
+        assertThat(check(stored(1), stored(1, 2)).outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aLimitExcusesOnlyItsShareOfTheInputs() {
+        Set<Optional<String>> letters = Set.of(Optional.of("1"), Optional.of("2"), Optional.of("3"));
+
+        assertThat(DeadLetters.limitedTo(letters, 5, 59).excused()).hasSize(2);
+        assertThat(DeadLetters.limitedTo(letters, 5, 60).excused()).hasSize(3);
     }
 
     @Test
