@@ -49,8 +49,8 @@ class ModuleDirectionsTest {
     private static final String SEARCH = """
             trial:
             shrink: trial
-            crash: trial
             summary: trial
+            crash: trial summary
             reference: trial
             assess: trial summary
             campaign: trial summary reference

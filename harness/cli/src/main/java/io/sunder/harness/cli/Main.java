@@ -91,6 +91,7 @@ public final class Main implements Runnable {
                     List.of(
                             CampaignCommand.class,
                             HuntCommand.class,
+                            CrashPointsCommand.class,
                             ReplayCommand.class,
                             ShrinkCommand.class,
                             MergeCommand.class,
@@ -251,7 +252,7 @@ public final class Main implements Runnable {
                 CommandSpec subcommand =
                         Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
                 text.append(String.format(
-                        "  %-9s %s%n", name, subcommand.usageMessage().description()[0]));
+                        "  %-12s %s%n", name, subcommand.usageMessage().description()[0]));
             }
         }
         return text.toString();

@@ -10,18 +10,15 @@ import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.report.CrashPointSummary;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
-import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.crash.CrashSweep;
 import io.sunder.harness.search.trial.Reproduction;
 import io.sunder.harness.search.trial.SavedRun;
 import io.sunder.harness.search.trial.Trial;
@@ -58,7 +55,6 @@ import picocli.CommandLine.Parameters;
             "  sunder replay latest",
             "  sunder replay store/quickstart/20261202T165412.878Z --times 20",
             "  sunder replay latest --log-level debug",
-            "  sunder replay latest --crash-points",
             "  sunder replay latest --runtime docker --times 5",
             "  sunder replay latest --times 20 --target kafka:4.3.1,kafka:4.4.0,kafka-home:fixed",
             "  sunder replay latest --times 10 --json | jq .reproduced.rate",
@@ -91,16 +87,6 @@ final class ReplayCommand implements Callable<Integer> {
     private boolean keepAll;
 
     @Option(
-            names = "--crash-points",
-            paramLabel = "distinct|all",
-            arity = "0..1",
-            fallbackValue = "distinct",
-            description =
-                    "Replay the valid run of an application with a crash before and after each of its effects, and"
-                            + " report the unsafe windows. The same command continues after an interruption.")
-    private Optional<CrashSweep.Scope> crashPoints = Optional.empty();
-
-    @Option(
             names = "--json",
             description =
                     "Print one JSON object at the end, or one for each --target, and all other output to standard error.")
@@ -115,9 +101,6 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         UsageException.requireAtLeast(1, "--times", times);
-        if (crashPoints.isPresent()) {
-            return sweep(crashPoints.get());
-        }
         if (times == 1) {
             SimulatedRun.expectFew();
         }
@@ -155,35 +138,6 @@ final class ReplayCommand implements Callable<Integer> {
                 System.out.println(reproduction.json(saved.directory(), times));
             }
             return shutdown.exitWith(exitCode);
-        }
-    }
-
-    private int sweep(CrashSweep.Scope scope) throws InterruptedException {
-        if (times != 1 || keepAll || options.exact || !targets.isEmpty() || !options.anomalies.isEmpty()) {
-            throw new UsageException(
-                    "--crash-points cannot be combined with --times, --keep-all, --exact, --target or --anomaly");
-        }
-        SavedRun saved = options.open();
-        CrashSweep sweep = new CrashSweep(saved, scope);
-        try (Console console = verbosity.open(json);
-                GracefulShutdown shutdown = new GracefulShutdown()) {
-            console.print("replay    " + saved.directory());
-            options.prepare(saved, console);
-            Optional<CrashPointSummary> summary = sweep.execute(new TrialRunner(shutdown.runs()), console);
-            if (summary.isEmpty()) {
-                console.result("stopped; the same command continues");
-                return shutdown.exitWith(ExitCode.UNKNOWN);
-            }
-            console.result("");
-            summary.get().lines().forEach(console::result);
-            console.result("report     " + RunDirectory.of(saved.directory()).report());
-            if (json) {
-                System.out.println(summary.get().json());
-            }
-            return shutdown.exitWith(
-                    !summary.get().windows().isEmpty()
-                            ? ExitCode.INVALID
-                            : summary.get().undecided().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN);
         }
     }
 

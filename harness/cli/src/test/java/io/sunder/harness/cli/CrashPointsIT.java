@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,26 +32,28 @@ class CrashPointsIT {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
     }
 
-    private Ended simulate(String mode) throws IOException, InterruptedException {
-        return LedgerScenario.simulate(folder, mode, "");
+    private Ended sunder(String... arguments) throws IOException, InterruptedException {
+        return SunderProcess.run(folder, LIMIT, arguments);
     }
 
-    private Ended sweep(String mode) throws IOException, InterruptedException {
-        Ended base = simulate(mode);
-        assertThat(base.exitCode()).as(base.output()).isEqualTo(ExitCode.VALID);
-        return SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
+    private Ended sweep(String mode, String... options) throws IOException, InterruptedException {
+        LedgerScenario.write(folder, "command: " + LedgerScenario.command(mode), "");
+        return sunder(Stream.concat(Stream.of("crash-points", LedgerScenario.FILE), Stream.of(options))
+                .toArray(String[]::new));
     }
 
     @Test
-    void aCorrectApplicationIsSafeAndReplaysExactly() throws IOException, InterruptedException {
+    void aCorrectApplicationHasNoWindowAndReplaysExactly() throws IOException, InterruptedException {
         Ended ended = sweep("idempotent");
 
         assertThat(ended.output())
-                .containsPattern("Safe at (\\d+) of \\1 points")
-                .contains("before a write to ledgerList");
+                .containsPattern("PASSED +No unsafe window at \\d+ of \\d+ points")
+                .contains("before a write to ledgerList (LedgerApplication.java:");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
-        assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest").output())
-                .contains("exact: the same trace hash");
+        assertThat(folder.resolve("store/latest/crash-points/junit.xml"))
+                .content()
+                .contains("failures=\"0\" errors=\"0\"", "ledger: a crash after OffsetCommit");
+        assertThat(sunder("replay", "latest").output()).contains("exact: the same trace hash");
     }
 
     @ParameterizedTest
@@ -62,7 +65,7 @@ class CrashPointsIT {
         Ended ended = sweep(bug);
 
         assertThat(ended.output())
-                .contains(window, "LedgerApplication.main(LedgerApplication.java:", "    confirmed on processes");
+                .contains(window, "LedgerApplication.main(LedgerApplication.java:", "  confirmed on processes");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.INVALID);
         assertThat(folder.resolve("store/latest/report.html")).content().contains(window, "crash-unsafe\"");
     }
@@ -70,14 +73,11 @@ class CrashPointsIT {
     @Test
     void theWindowOfTheGuideHasFramesOfKafkaStreams() throws IOException, InterruptedException {
         Path scenario = ExampleApplicationsIT.built("streams").resolve("crash-points.yaml");
-        SunderProcess.run(folder, LIMIT, "run", scenario.toAbsolutePath().toString(), "--runtime=simulation");
 
-        assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points")
-                        .output())
+        assertThat(sunder("crash-points", scenario.toAbsolutePath().toString()).output())
                 .contains(
-                        "Safe at 3 of 8 points.",
-                        "A crash after Produce and before OffsetCommit duplicates results.",
-                        "after Produce: at org.apache.kafka.streams.");
+                        "A crash after Produce to invoices and before OffsetCommit duplicates results.",
+                        "after Produce to invoices: at org.apache.kafka.streams.");
     }
 
     @Test
@@ -88,20 +88,17 @@ class CrashPointsIT {
     }
 
     @Test
-    void aCommitInsideABatchIsFoundIfTheRunHasABacklog() throws IOException, InterruptedException {
-        LedgerScenario.simulate(folder, "commit-each", "faults: [{at: 1s, pause: instance(1), for: 1600ms}]");
-
-        assertThat(SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points")
-                        .output())
-                .contains("loses results.")
+    void aCommitInsideABatchIsFoundWithoutAHint() throws IOException, InterruptedException {
+        assertThat(sweep("commit-each").output())
+                .contains("loses results.", "while the application works off a backlog")
                 .doesNotContain("diverged");
     }
 
     @Test
     void anEffectAfterTheTimeLimitIsUndecided() throws IOException, InterruptedException {
-        Ended ended = sweep("rare-commit");
+        Ended ended = sweep("rare-commit", "--keep-faults");
 
-        assertThat(ended.output()).contains("OffsetCommit occurs only outside the schedule");
+        assertThat(ended.output()).containsPattern("before OffsetCommit.*, which occurs only outside the schedule");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     }
 
@@ -112,53 +109,50 @@ class CrashPointsIT {
                 "programs: {ledger: {command: '" + LedgerScenario.command("idempotent")
                         + "'}, web: {command: sleep 600}}",
                 "");
-        SunderProcess.run(folder, LIMIT, "run", LedgerScenario.FILE, "--runtime=process");
 
-        Ended ended = SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
+        Ended ended = sunder("crash-points", LedgerScenario.FILE, "--runtime=process", "--keep-faults");
 
-        assertThat(ended.output())
-                .contains("the program web has no crash point")
-                .doesNotContain("program ledger");
+        assertThat(ended.output()).contains("the program web was never crashed").doesNotContain("program ledger");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
     void anInterruptedSweepOfAllPointsContinues() throws IOException, InterruptedException {
-        simulate("idempotent");
-        String[] command = {"replay", "latest", "--crash-points=all"};
+        LedgerScenario.simulate(folder, "idempotent", "");
+        String[] command = {"crash-points", "store/latest", "--all"};
         try (SunderProcess sunder = SunderProcess.start(folder, command)) {
             await().atMost(LIMIT).until(() -> sunder.output().contains(" safe "));
             sunder.signal("INT");
-            assertThat(sunder.await(LIMIT).output()).doesNotContain("Safe at");
+            assertThat(sunder.await(LIMIT).output()).doesNotContain("No unsafe window");
         }
 
-        Ended ended = SunderProcess.run(folder, LIMIT, command);
+        Ended ended = sunder(command);
 
         assertThat(ended.output())
                 .contains("results of an interrupted command count")
-                .containsPattern("(?s)trying (\\d+) of \\1\n.*Safe at \\1 of \\1 points");
+                .containsPattern("No unsafe window at (\\d+) of \\1 points");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
     }
 
     @Test
     void aPointIsNotSafeIfItsRunHasDiverged() throws IOException, InterruptedException {
-        simulate("idempotent");
+        LedgerScenario.simulate(folder, "idempotent", "");
         Path points = folder.resolve("store/latest/application/crash-points.jsonl");
         Files.writeString(points, Files.readString(points).replaceAll("\"hash\":-?\\d+", "\"hash\":1"));
 
-        Ended ended = SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
+        Ended ended = sunder("crash-points", "store/latest");
 
-        assertThat(ended.output()).contains("Safe at 0 of", "the run diverged before the crash");
+        assertThat(ended.output()).contains("the run diverged before the crash");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
     void thePointsOfAnotherBuildAreRefused() throws IOException, InterruptedException {
-        simulate("idempotent");
+        LedgerScenario.simulate(folder, "idempotent", "");
         Path saved = folder.resolve("store/latest/simulation.json");
         Files.writeString(saved, Files.readString(saved).replaceAll("\"application\" *: *\"", "$0old-"));
 
-        Ended ended = SunderProcess.run(folder, LIMIT, "replay", "latest", "--crash-points");
+        Ended ended = sunder("crash-points", "store/latest");
 
         assertThat(ended.output()).contains("another build of the application");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -166,17 +160,12 @@ class CrashPointsIT {
 
     @Test
     void theEarlyCommitOfThePythonExampleIsFoundOnProcesses() throws IOException, InterruptedException {
-        String scenario = ClientsIT.EXAMPLES
-                .resolve("sqlite/crash-points.yaml")
-                .toAbsolutePath()
-                .toString();
-        String output = "";
-        for (String[] command : new String[][] {{"run", scenario}, {"replay", "latest", "--crash-points"}}) {
-            try (SunderProcess sunder = SunderProcess.start(folder, ExampleApplicationsIT.python(), command)) {
-                output = sunder.await(LIMIT).output();
-            }
-        }
+        Path scenario = ClientsIT.EXAMPLES.resolve("sqlite/crash-points.yaml").toAbsolutePath();
 
-        assertThat(output).contains("A crash just after OffsetCommit loses results.", "only the requests OffsetCommit");
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, ExampleApplicationsIT.python(), "crash-points", scenario.toString())) {
+            assertThat(sunder.await(LIMIT).output())
+                    .contains("using real nodes", "A crash just after OffsetCommit loses results.");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.application;
 
+import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.io.files.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,30 +14,40 @@ import java.util.List;
  * @param number counts the points of all instances since the start of the schedule, from 1
  * @param millis the time since the start of the schedule
  * @param instance the instance's number
- * @param effect the name of a Kafka API, or a description of another write
- * @param occurrence counts this effect of this instance since the start of the schedule, from 1
- * @param followsFetch whether the instance has sent a Fetch request since its previous effect
+ * @param occurrence counts the points with this {@linkplain #describe description} since the first start of the
+ *     instance, from 1. Unlike a count from the start of the schedule, it meets the same step of a cycle in every run
+ * @param place its position among equal effects in a row, such as {@code 2 since OffsetCommit}; empty if the instance has
+ *     had no other effect
+ * @param followsFetch whether a simulated instance has sent a Fetch request since its previous effect
  * @param inSchedule false while the application catches up, when no fault can be injected
+ * @param inputs the number of inputs since the start of the schedule
  * @param hash of the times and the data of all effects up to this one; it is reproducible only in a simulation
- * @param frame the application's stack frame; empty except at the point of a simulated crash
+ * @param callSite the application's stack frames, the innermost first; empty outside a simulation
  */
 public record CrashPoint(
         int number,
         long millis,
         int instance,
-        String effect,
+        ProgramEffect effect,
         boolean after,
         int occurrence,
+        String place,
         boolean followsFetch,
         boolean inSchedule,
+        long inputs,
         long hash,
-        String frame) {
+        List<String> callSite) {
+
     /** The file with one point per line, in the application's directory of a run. */
     static final String FILE = "crash-points.jsonl";
 
     /** Returns a text such as {@code after EndTxn}. */
     public String describe() {
-        return (after ? "after " : "before ") + effect;
+        return describe(effect, after);
+    }
+
+    static String describe(ProgramEffect effect, boolean after) {
+        return (after ? "after " : "before ") + effect.text();
     }
 
     /** Returns the points in the application's directory of a run, or none if it has no such file. */

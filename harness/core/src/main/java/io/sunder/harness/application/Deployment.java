@@ -2,6 +2,7 @@ package io.sunder.harness.application;
 
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.link.trace.InstanceRequests;
 import io.sunder.harness.runtime.container.ApplicationNetwork;
 import io.sunder.harness.runtime.container.ProgramContainer;
 import io.sunder.histories.history.InstanceNames;
@@ -137,6 +138,11 @@ public final class Deployment implements AutoCloseable {
 
     public CrashPointLog crashPoints() {
         return crashPoints;
+    }
+
+    /** Starts to observe the crash points of the instances, which must not have been started. */
+    public void observeCrashPoints(Optional<InstanceRequests> requests) {
+        crashPoints.observe(environment, requests);
     }
 
     /** Returns the instance with a number, from 1. */

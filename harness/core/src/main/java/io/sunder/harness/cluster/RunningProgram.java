@@ -1,6 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,15 +61,18 @@ public interface RunningProgram {
     }
 
     /** Receives the moments at which a program changes something outside itself. */
-    @FunctionalInterface
     interface EffectObserver {
+
+        /** Returns the effect of a write to a socket. */
+        ProgramEffect ofWrite(String program, InetSocketAddress remote, byte[] data);
+
         /**
          * Returns whether the program must stand still from now on, until it is killed.
          *
-         * @param effect the name of a Kafka API, or a description of another write
          * @param checksum of what is written
-         * @param frame returns the program's own stack frame
+         * @param callSite returns the program's own stack frames, the innermost first
          */
-        boolean reached(String program, String effect, boolean after, int checksum, Supplier<String> frame);
+        boolean reached(
+                String program, ProgramEffect effect, boolean after, int checksum, Supplier<List<String>> callSite);
     }
 }

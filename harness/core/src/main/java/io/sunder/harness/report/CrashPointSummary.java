@@ -11,8 +11,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The result of trying the crash points of a run, which is saved with that run.
  *
- * @param headline a sentence such as "Safe at 20 of 22 points."
- * @param undecided one line for each point that is neither safe nor unsafe
+ * @param headline a sentence such as "No unsafe window at 24 of 600 points"
+ * @param undecided one line for each point that is neither safe nor unsafe, and for each effect without a crash
  * @param coverage the sentences that say what was tried, and what was not
  * @param cycle successive effects of one instance, which include the first window
  */
@@ -34,10 +34,10 @@ public record CrashPointSummary(
     /**
      * One point of a cycle.
      *
-     * @param status {@code safe}, {@code unsafe} or {@code undecided}
-     * @param tried false if the status and the frame are those of another point of its kind
+     * @param status {@code safe}, {@code unsafe}, {@code undecided} or {@code untried}
+     * @param frame the application's stack frame; empty outside a simulation
      */
-    public record Step(String point, String status, boolean tried, String frame) {}
+    public record Step(String point, String status, String frame) {}
 
     /** Returns the summary in a run directory, if it has one. */
     public static Optional<CrashPointSummary> read(Path run) throws IOException {
@@ -52,9 +52,9 @@ public record CrashPointSummary(
         return JsonMapper.shared().writeValueAsString(this);
     }
 
-    /** Returns the lines for the terminal. */
+    /** Returns the lines for the terminal that follow the headline. */
     public List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(headline));
+        List<String> lines = new ArrayList<>();
         for (Window window : windows) {
             lines.add(window.sentence());
             window.details().forEach(detail -> lines.add("    " + detail));

@@ -195,6 +195,20 @@ public record Scenario(
                     allowLostEvidence);
         }
 
+        /** Returns a copy that needs another number of acknowledged sends. */
+        public Limits withMinAcknowledged(int count) {
+            return new Limits(
+                    time,
+                    afterLastHeal,
+                    recovery,
+                    count,
+                    unavailable,
+                    maxUnavailable,
+                    maxSendLatency,
+                    traceMb,
+                    allowLostEvidence);
+        }
+
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
             return new Limits(

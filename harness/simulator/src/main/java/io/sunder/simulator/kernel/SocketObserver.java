@@ -11,7 +11,7 @@ public interface SocketObserver {
     default void connecting(InetSocketAddress remote) {}
 
     /** Performs a write, by running {@code write}. */
-    default void write(byte[] data, Runnable write) {
+    default void write(InetSocketAddress remote, byte[] data, Runnable write) {
         write.run();
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.trial.UsageException;
 import java.util.Optional;
@@ -28,8 +29,13 @@ public final class RunOptions {
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */
     public RunSettings settings(Scenario scenario, String text) {
+        return settings(scenario, text, runtime.choice());
+    }
+
+    /** Like {@link #settings(Scenario, String)}, with another choice of the runtime than that of the options. */
+    public RunSettings settings(Scenario scenario, String text, RuntimeChoice choice) {
         return UsageException.wrapInvalid(() -> {
-            RunSettings settings = runtime.settings(scenario, text, store.directory);
+            RunSettings settings = choice.settings(scenario, text, store.directory, RunSettings.DEFAULT_READY_TIMEOUT);
             settings.runtime().requireFits(settings.engine());
             settings.cluster();
             return settings;

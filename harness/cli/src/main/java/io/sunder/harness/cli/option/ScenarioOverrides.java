@@ -111,7 +111,7 @@ public final class ScenarioOverrides {
     private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
 
     @Mixin
-    private TrustOption trust = new TrustOption();
+    public TrustOption trust = new TrustOption();
 
     /**
      * Parses a scenario with the cluster options applied, since its faults are validated against the cluster.

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  sunder init scenarios/leader-killed.yaml",
+            "  sunder init billing.yaml --application",
             "  sunder init mine.yaml --from compose.yaml producer.properties"
         })
 public final class InitCommand implements Runnable {
@@ -84,6 +85,31 @@ public final class InitCommand implements Runnable {
             # nemesis: {kinds: [kill, pause, link], interval: 5s}
             """;
 
+    private static final String APPLICATION_TEMPLATE = """
+            # Find its unsafe crash points with 'sunder crash-points FILE'. 'sunder run FILE' injects the faults below.
+            name: '%s'
+            about: Every order becomes an invoice, wherever the application crashes.
+            brokers: 1
+            workload:
+              name: application
+              # Your program, unchanged. It finds Kafka in $KAFKA_BOOTSTRAP_SERVERS.
+              command: java -jar target/billing.jar
+              # Sunder writes numbered records to this topic.
+              reads: orders
+              input: {key: "user-{key}", value: '{"id": {id}, "amount": {random}}'}
+              rate: 20
+              # It then looks for each number in the results. For a database, 'results' is a command that lists them.
+              writes: invoices
+              id: $.order
+              # With exactly-once, a duplicate is a violation too.
+              guarantee: at-least-once
+            time-limit: 1m
+            after-last-heal: 2s
+            min-acknowledged: 20
+            faults:
+              - {at: 2s, kill: instance(1), restart-after: 1s}
+            """;
+
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The new file (default: ${DEFAULT-VALUE}).")
     private Path file = Path.of("my-scenario.yaml");
 
@@ -94,15 +120,22 @@ public final class InitCommand implements Runnable {
             description = "Take the cluster, topics and clients from these files, as 'sunder assess' reads them.")
     private List<Path> configuration = new ArrayList<>();
 
+    @Option(names = "--application", description = "Write a scenario that tests your own Kafka application.")
+    private boolean application;
+
     @Override
     public void run() {
+        if (application && !configuration.isEmpty()) {
+            throw new UsageException("--application cannot be combined with --from");
+        }
         if (!file.toString().matches(".*\\.ya?ml")) {
             throw new UsageException("the name of a file that ends in .yaml was expected, not '" + file + "'");
         }
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException(file + " already exists; name a new file");
         }
-        String text = configuration.isEmpty() ? TEMPLATE.formatted(name()) : imported();
+        String template = application ? APPLICATION_TEMPLATE : TEMPLATE;
+        String text = configuration.isEmpty() ? template.formatted(name()) : imported();
         try {
             Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (IOException e) {
@@ -111,7 +144,10 @@ public final class InitCommand implements Runnable {
         String modeline = SchemasCommand.MODELINE + SchemasCommand.SCENARIO + "\n";
         SchemasCommand.write(file, modeline + text);
         SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
-        System.out.println("next: sunder run " + file);
+        System.out.println(
+                application
+                        ? "next: set its command and topics, then sunder crash-points " + file
+                        : "next: sunder run " + file);
     }
 
     private String imported() {

@@ -1,28 +1,20 @@
 package io.sunder.harness.search.crash;
 
 import io.sunder.harness.application.CrashPoint;
-import io.sunder.harness.fault.EventSelector;
+import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.fault.InstanceSelector;
-import io.sunder.harness.fault.Selector;
-import io.sunder.harness.fault.nemesis.Anchor;
-import io.sunder.harness.fault.nemesis.EventCondition;
-import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.CrashFault;
-import io.sunder.harness.fault.node.KillFault;
-import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.search.crash.SweepSchedule.Phase;
 import io.sunder.harness.search.trial.SavedRun;
 import io.sunder.harness.search.trial.Trial;
 import io.sunder.harness.search.trial.TrialKey;
 import io.sunder.histories.history.InstanceNames;
-import io.sunder.histories.trace.ProtocolEvent.Role;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,52 +22,50 @@ import java.util.Optional;
  *
  * @param builds identifies the code for which their results hold, as far as that is known
  */
-record CrashTrials(SavedRun run, Path store, String builds) {
+record CrashTrials(SavedRun run, PointSequence sequence, Path store, String builds) {
     /** A fault begins this long before its point. Earlier points, and those as close to the end, cannot be tried. */
     static final Duration LEAD = Duration.ofMillis(1);
 
     private static final String FAULT = "added-crash";
     private static final Duration DOWNTIME = Duration.ofSeconds(1);
 
-    /** Returns whether a trial repeats the run up to its crash, so that a point is found by its number. */
+    /** Returns whether a trial repeats the run up to its crash, so that it has the same points. */
     boolean isExact() {
         return run.runtime().replaysExactly();
     }
 
     CrashTrials forConfirmation() {
-        return new CrashTrials(run.on(Runtimes.byDefault()), store, builds);
+        return new CrashTrials(run.on(Runtimes.byDefault()), sequence, store, builds);
     }
 
-    /** Returns whether a crash can be placed at a point. Outside a simulation, that takes a request that triggers see. */
+    /** Returns whether a crash can be placed at a point. Outside a simulation, a link must see its effect. */
     boolean canTry(CrashPoint point) {
-        return isExact() || TraceRecorder.recordedApis().contains(point.effect());
+        return isExact() || point.effect().kind() != ProgramEffect.Kind.LOCAL;
     }
 
-    /** The crash may pre-empt a fault of the scenario on the same instance, so those become optional. */
     Scenario scenario(CrashPoint point) {
-        Scenario base = run.scenario(false);
-        List<FaultSpec> faults = new ArrayList<>();
-        for (FaultSpec spec : base.faults()) {
-            faults.add(spec.withOptional(spec.optional()
-                    || spec.withInstancesOfEvent().selectors().stream().anyMatch(Selector::isInstance)));
-        }
-        int id = InstanceNames.id(point.instance());
+        SweepSchedule schedule = new SweepSchedule(run.scenario(false));
+        return schedule.withCrash(point, crash(point, schedule));
+    }
+
+    /** A real run has its own timing and its own batches, so each phase needs another way to find the point again. */
+    private FaultSpec crash(CrashPoint point, SweepSchedule schedule) {
+        Duration time = Duration.ofMillis(point.millis()).minus(LEAD);
+        Optional<Integer> occurrence = Optional.of(point.occurrence());
+        Phase phase = schedule.phaseOf(point);
         if (isExact()) {
-            Duration at = Duration.ofMillis(point.millis()).minus(LEAD);
-            faults.add(new FaultSpec(FAULT, at, DOWNTIME, new CrashFault(new InstanceSelector(id), point.number())));
-        } else {
-            Role role = point.after() ? Role.RECEIVER : Role.SENDER;
-            EventFilter message =
-                    point.after() ? EventFilter.response(point.effect(), "") : EventFilter.request(point.effect());
-            var event =
-                    new EventCondition(message.with(role, id), point.occurrence(), Optional.empty(), Optional.empty());
-            faults.add(new FaultSpec(
-                    FAULT,
-                    new Anchor.On(event, Duration.ZERO, base.limits().time()),
-                    DOWNTIME,
-                    new KillFault(new EventSelector(role))));
+            return crash(point, time, occurrence, Optional.empty());
+        } else if (phase == Phase.SLOW_SENDS) {
+            return crash(point, schedule.earlyInSlowSends(), Optional.empty(), Optional.empty());
+        } else if (phase == Phase.STEADY && sequence.hasRegularPlace(point)) {
+            return crash(point, time, Optional.empty(), Optional.of(point.place()));
         }
-        return base.withFaults(faults);
+        return crash(point, Duration.ZERO, occurrence, Optional.empty());
+    }
+
+    private static FaultSpec crash(CrashPoint point, Duration at, Optional<Integer> nth, Optional<String> place) {
+        InstanceSelector instance = new InstanceSelector(InstanceNames.id(point.instance()));
+        return new FaultSpec(FAULT, at, DOWNTIME, new CrashFault(instance, point.describe(), nth, place));
     }
 
     Trial trial(CrashPoint point) {

@@ -1,84 +1,169 @@
 package io.sunder.harness.search.crash;
 
 import io.sunder.harness.application.CrashPoint;
+import io.sunder.harness.cluster.ProgramEffect;
+import io.sunder.harness.search.crash.SweepSchedule.Phase;
+import io.sunder.workloads.application.Application.Program;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/**
- * The crash points of a run. Two points are of one kind if the same effect precedes them in the same program. A fetch in
- * between makes another kind, because the first record of a batch cannot stand for the later ones.
- */
+/** The crash points of a run, and the choice of those that stand for all. */
 final class PointSequence {
-    private final Map<CrashPoint, String> kinds = new LinkedHashMap<>();
 
-    /** {@code programs} returns the name of the program of an instance's number. */
-    PointSequence(List<CrashPoint> points, IntFunction<String> programs) {
-        Map<Integer, String> previous = new HashMap<>();
-        Map<Integer, String> current = new HashMap<>();
-        for (CrashPoint point : points) {
+    /** A kind that occurs more often for each input is not tried completely. */
+    static final int MAX_PER_INPUT = 16;
+
+    /** A count of the inputs is off by those that were in progress. */
+    private static final double ROUNDING = 0.1;
+
+    private static final int MIN_RECURRENCES = 5;
+
+    /** A place in the code of a program, and the destination of its effect. */
+    record Site(String program, String description, List<String> callSite) {}
+
+    /**
+     * Points of one kind have the same site, and the same effect before it. A fetch in between makes another kind,
+     * because the first record of a batch cannot stand for the later ones.
+     */
+    record Kind(Site site, Optional<Site> previous, boolean followsFetch) {}
+
+    private final List<CrashPoint> scheduled;
+    private final IntFunction<Program> programs;
+    private final Map<CrashPoint, Kind> kinds = new HashMap<>();
+    private final Map<Kind, Integer> counts = new HashMap<>();
+    private final Map<Kind, Integer> longestRows = new HashMap<>();
+    private final long inputs;
+
+    /**
+     * Creates the sequence of the recorded points.
+     *
+     * @param canTry selects those at which a fault can be injected
+     * @param programs returns the program of an instance's number
+     */
+    PointSequence(List<CrashPoint> recorded, Predicate<CrashPoint> canTry, IntFunction<Program> programs) {
+        this.scheduled = recorded.stream().filter(canTry).toList();
+        this.programs = programs;
+        this.inputs = recorded.stream().mapToLong(CrashPoint::inputs).reduce(1, Math::max);
+        Map<Integer, Kind> begun = new HashMap<>();
+        for (CrashPoint point : recorded) {
+            Optional<Kind> last = Optional.ofNullable(begun.get(point.instance()));
+            Kind kind = point.after()
+                    ? new Kind(
+                            site(point),
+                            last.flatMap(Kind::previous),
+                            last.filter(Kind::followsFetch).isPresent())
+                    : new Kind(site(point), last.map(Kind::site), point.followsFetch());
             if (!point.after()) {
-                previous.put(
-                        point.instance(),
-                        current.getOrDefault(point.instance(), "") + (point.followsFetch() ? ", Fetch" : ""));
-                current.put(point.instance(), point.effect());
+                begun.put(point.instance(), kind);
             }
-            kinds.put(
-                    point,
-                    programs.apply(point.instance()) + ": " + previous.get(point.instance()) + ", " + point.describe());
+            kinds.put(point, kind);
+            counts.merge(kind, 1, Integer::sum);
         }
+        Map<Kind, Set<String>> regularPlaces = new HashMap<>();
+        scheduled.stream()
+                .collect(Collectors.groupingBy(point -> Map.entry(kind(point), point.place()), Collectors.counting()))
+                .forEach((entry, count) -> {
+                    if (count >= MIN_RECURRENCES && !entry.getValue().isEmpty()) {
+                        regularPlaces
+                                .computeIfAbsent(entry.getKey(), unused -> new HashSet<>())
+                                .add(entry.getValue());
+                    }
+                });
+        regularPlaces.forEach((kind, places) -> longestRows.put(kind, Math.min(MAX_PER_INPUT, places.size())));
     }
 
+    Site site(CrashPoint point) {
+        return new Site(programs.apply(point.instance()).name(), point.describe(), point.callSite());
+    }
+
+    Kind kind(CrashPoint point) {
+        return Objects.requireNonNull(kinds.get(point));
+    }
+
+    /** Returns the points that can be tried. */
     List<CrashPoint> all() {
-        return List.copyOf(kinds.keySet());
+        return scheduled;
     }
 
-    /** Returns the first point of each kind. */
-    List<CrashPoint> distinct() {
-        Set<String> seen = new HashSet<>();
-        return all().stream().filter(point -> seen.add(kinds.get(point))).toList();
+    /** Returns those of one instance. */
+    List<CrashPoint> ofInstance(int instance) {
+        return scheduled.stream().filter(point -> point.instance() == instance).toList();
     }
 
-    /** Returns for each point itself if it was tried, and otherwise the first of its kind that was. */
-    Map<CrashPoint, CrashPoint> representatives(Set<CrashPoint> tried) {
-        Map<String, CrashPoint> byKind = new HashMap<>();
-        all().stream().filter(tried::contains).forEach(point -> byKind.putIfAbsent(kinds.get(point), point));
-        Map<CrashPoint, CrashPoint> found = new HashMap<>();
-        kinds.forEach(
-                (point, kind) -> found.compute(point, (key, none) -> tried.contains(point) ? point : byKind.get(kind)));
-        return found;
+    /**
+     * Returns how often a kind occurs for each input, rounded up. Requests to a database look alike, so only that many
+     * in a row include every statement.
+     */
+    int perInput(CrashPoint point) {
+        int average = (int) Math.ceil((double) counts.getOrDefault(kind(point), 0) / inputs - ROUNDING);
+        // If most inputs are filtered out, only the others show how many statements there are.
+        int inRow = point.effect().kind() == ProgramEffect.Kind.PRODUCE ? 1 : longestRows.getOrDefault(kind(point), 1);
+        return Math.max(1, Math.max(average, inRow));
     }
 
-    /** Returns the longest sequences of successive points of one instance that have equal, non-empty labels. */
-    List<List<CrashPoint>> runs(Function<CrashPoint, String> label) {
-        List<List<CrashPoint>> runs = new ArrayList<>();
-        Map<Integer, List<CrashPoint>> open = new HashMap<>();
-        for (CrashPoint point : all()) {
-            List<CrashPoint> run = open.remove(point.instance());
-            if (!label.apply(point).isEmpty()) {
-                if (run == null || !label.apply(run.get(0)).equals(label.apply(point))) {
-                    run = new ArrayList<>();
-                    runs.add(run);
-                }
-                run.add(point);
-                open.put(point.instance(), run);
+    /** Returns whether the {@linkplain CrashPoint#place place} of a point recurs, as that of a step in a cycle does. */
+    boolean hasRegularPlace(CrashPoint point) {
+        return !point.place().isEmpty()
+                && scheduled.stream()
+                                .filter(other -> other.place().equals(point.place())
+                                        && site(other).equals(site(point)))
+                                .count()
+                        >= MIN_RECURRENCES;
+    }
+
+    /**
+     * Returns one whole cycle of the steady phase, and what the other phases add to it.
+     *
+     * @param exact whether the points are those of a simulation. Otherwise, the kinds do not show where a batch begins
+     */
+    List<CrashPoint> choose(Function<CrashPoint, Phase> phases, boolean exact) {
+        List<CrashPoint> chosen = new ArrayList<>();
+        for (Phase phase : Phase.values()) {
+            Set<Kind> triedKinds = chosen.stream().map(this::kind).collect(Collectors.toSet());
+            Predicate<CrashPoint> newKind = point -> !triedKinds.contains(kind(point));
+            Predicate<CrashPoint> adds = switch (phase) {
+                case STEADY -> point -> true;
+                case BACKLOG -> point -> !exact || newKind.test(point);
+                // What an instance completes while its sends wait must not depend on them.
+                case SLOW_SENDS -> point -> point.after() && point.effect().kind() != ProgramEffect.Kind.PRODUCE;
+                case REST -> point -> exact && newKind.test(point);
+            };
+            List<CrashPoint> points = new ArrayList<>(scheduled.stream()
+                    .filter(point -> phases.apply(point) == phase)
+                    .toList());
+            // The edges of a phase shift between real runs.
+            Collections.rotate(points, -points.size() / (phase == Phase.BACKLOG ? 3 : 2));
+            points.removeIf(point -> kind(point).previous.isEmpty() || !adds.test(point));
+            chosen.addAll(firstOfEachKind(points));
+        }
+        Set<Site> triedSites = chosen.stream().map(this::site).collect(Collectors.toSet());
+        chosen.addAll(firstOfEachKind(scheduled.stream()
+                .filter(point -> !triedSites.contains(site(point)))
+                .toList()));
+        return chosen.stream().sorted(Comparator.comparing(CrashPoint::number)).toList();
+    }
+
+    private List<CrashPoint> firstOfEachKind(List<CrashPoint> points) {
+        Map<Kind, List<CrashPoint>> byKind = new HashMap<>();
+        for (CrashPoint point : points) {
+            List<CrashPoint> taken = byKind.computeIfAbsent(kind(point), unused -> new ArrayList<>());
+            if (taken.size() < Math.min(MAX_PER_INPUT, perInput(point))
+                    && taken.stream().allMatch(first -> first.instance() == point.instance())) {
+                taken.add(point);
             }
         }
-        return runs;
-    }
-
-    /** Returns the points of an instance from {@code margin} before one of its points until as many after another. */
-    List<CrashPoint> around(CrashPoint first, CrashPoint last, int margin) {
-        List<CrashPoint> own = all().stream()
-                .filter(point -> point.instance() == first.instance())
-                .toList();
-        return own.subList(
-                Math.max(0, own.indexOf(first) - margin), Math.min(own.size(), own.indexOf(last) + 1 + margin));
+        return byKind.values().stream().flatMap(List::stream).toList();
     }
 }

@@ -3,74 +3,210 @@ package io.sunder.harness.search.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.application.CrashPoint;
+import io.sunder.harness.cluster.ProgramEffect;
+import io.sunder.harness.cluster.ProgramEffect.Kind;
+import io.sunder.harness.search.crash.SweepSchedule.Phase;
+import io.sunder.harness.search.crash.WindowSearch.Window;
+import io.sunder.workloads.application.Application.Launch;
+import io.sunder.workloads.application.Application.Program;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class PointSequenceTest {
-    private final List<CrashPoint> points = new ArrayList<>();
 
-    /** Each effect is written as its instance and its name, such as {@code 1Produce}. */
-    private PointSequence sequence(String effects, IntFunction<String> programs) {
-        boolean fetched = false;
-        for (String effect : effects.split(" ", -1)) {
-            for (boolean after : effect.equals("Fetch") ? List.<Boolean>of() : List.of(false, true)) {
-                points.add(new CrashPoint(
-                        points.size() + 1,
-                        9,
-                        effect.charAt(0) - '0',
-                        effect.substring(1),
-                        after,
-                        1,
-                        fetched && !after,
-                        true,
-                        0,
-                        ""));
+    private static final int INPUTS = 20;
+    private static final Launch LAUNCH = new Launch(Optional.of("run"), Optional.empty(), Map.of(), Optional.empty());
+
+    private final List<CrashPoint> points = new ArrayList<>();
+    private final Map<CrashPoint, Phase> phases = new HashMap<>();
+    private int inputs;
+
+    /** Adds the effects of each of some inputs. Each is an instance and a name, such as {@code 1commit} or {@code 1db@7}. */
+    private void add(Phase phase, String cycle) {
+        for (int i = 0; i < INPUTS; i++) {
+            inputs++;
+            boolean fetched = false;
+            String previous = "";
+            int row = 0;
+            for (String word : cycle.split(" ", -1)) {
+                row = word.equals(previous) ? row + 1 : 1;
+                previous = word;
+                String place = cycle.contains("commit") ? row + " since another" : "";
+                for (boolean after : word.equals("fetch") ? List.<Boolean>of() : List.of(false, true)) {
+                    List<String> parts = List.of(word.substring(1).split("@", -1));
+                    Kind kind = parts.get(0).equals("send") ? Kind.PRODUCE : Kind.REQUEST;
+                    CrashPoint point = new CrashPoint(
+                            points.size() + 1,
+                            9,
+                            word.charAt(0) - '0',
+                            new ProgramEffect(kind, parts.get(0)),
+                            after,
+                            1,
+                            place,
+                            fetched && !after,
+                            true,
+                            inputs,
+                            0,
+                            parts.subList(1, parts.size()));
+                    points.add(point);
+                    phases.put(point, phase);
+                }
+                fetched = word.equals("fetch");
             }
-            fetched = effect.equals("Fetch");
         }
-        return new PointSequence(points, programs);
+    }
+
+    private PointSequence sequence() {
+        return new PointSequence(points, point -> true, instance -> new Program("program-" + instance, LAUNCH, 1));
+    }
+
+    private List<CrashPoint> chosen(boolean exact) {
+        return sequence().choose(phases::get, exact);
+    }
+
+    private static List<String> names(List<CrashPoint> points) {
+        return points.stream()
+                .map(point -> point.describe() + String.join("", point.callSite()))
+                .toList();
     }
 
     @Test
-    void anEffectIsDistinctAfterAnotherEffectOfItsOwnInstance() {
-        PointSequence sequence = sequence("1A 1B 2A 1A 2B 1B 1B", instance -> "same");
+    void eachCallSiteOfOneEffectIsTried() {
+        add(Phase.STEADY, "1send@1 1send@2 1send@3 1commit");
 
-        assertThat(sequence.distinct()).extracting(CrashPoint::number).containsExactly(1, 2, 3, 4, 7, 8, 13, 14);
+        assertThat(names(chosen(true)))
+                .hasSize(8)
+                .contains("after send3", "before send3", "after send2", "after commit");
+    }
+
+    @Test
+    void requestsThatLookAlikeAreTriedInARowAsOftenAsAnInputHasThem() {
+        add(Phase.STEADY, "1db 1db 1db");
+
+        List<Integer> numbers = chosen(false).stream().map(CrashPoint::number).toList();
+
+        assertThat(numbers).hasSize(6);
+        assertThat(numbers.get(5) - numbers.get(0)).isEqualTo(5);
+    }
+
+    @Test
+    void inputsThatAreFilteredOutDoNotHideTheStatementsOfTheOthers() {
+        add(Phase.STEADY, "1db 1db 1db 1db 1commit");
+        inputs += 3 * INPUTS;
+        add(Phase.STEADY, "1commit");
+
+        assertThat(chosen(false).stream().filter(point -> point.describe().equals("after db")))
+                .extracting(CrashPoint::place)
+                .contains("1 since another", "2 since another", "3 since another", "4 since another");
     }
 
     @Test
     void programsDoNotStandForEachOther() {
-        assertThat(sequence("1A 2A", instance -> "program " + instance).distinct())
-                .hasSize(4);
-    }
+        add(Phase.STEADY, "1db 2db");
 
-    @Test
-    void aPointThatWasTriedStandsForItselfAndTheFirstForTheOthers() {
-        PointSequence sequence = sequence("1A 1A 1A 1A", instance -> "same");
-
-        assertThat(sequence.representatives(Set.of(points.get(2), points.get(4))))
-                .isEqualTo(Map.of(
-                        points.get(2), points.get(2), points.get(4), points.get(4), points.get(6), points.get(2)));
-    }
-
-    @Test
-    void aWindowEndsWithItsConsequenceAndIgnoresOtherInstances() {
-        PointSequence sequence = sequence("1A 2A 1B 1C", instance -> "same");
-        Map<Integer, String> consequences = Map.of(2, "loss", 5, "loss", 6, "duplicates", 8, "duplicates");
-
-        assertThat(sequence.runs(point -> consequences.getOrDefault(point.number(), "")))
-                .containsExactly(List.of(points.get(1), points.get(4)), List.of(points.get(5)), List.of(points.get(7)));
+        assertThat(chosen(true)).extracting(CrashPoint::instance).containsExactlyInAnyOrder(1, 1, 2, 2);
     }
 
     @Test
     void theFirstRecordOfABatchDoesNotStandForTheSecond() {
-        assertThat(sequence("Fetch 1A Fetch 1A Fetch 1A 1A 1A", instance -> "same")
-                        .distinct())
-                .extracting(CrashPoint::number)
-                .containsExactly(1, 2, 3, 4, 7, 8);
+        add(Phase.STEADY, "fetch 1send 1commit");
+        add(Phase.BACKLOG, "1send 1commit");
+
+        assertThat(names(chosen(true).stream()
+                        .filter(point -> phases.get(point) == Phase.BACKLOG)
+                        .toList()))
+                .containsExactly("before send", "after send");
+    }
+
+    @Test
+    void aCommitIsTriedAgainWhileSendsAreSlow() {
+        add(Phase.STEADY, "1send 1commit");
+        add(Phase.SLOW_SENDS, "1send 1commit");
+
+        assertThat(names(chosen(true).stream()
+                        .filter(point -> phases.get(point) == Phase.SLOW_SENDS)
+                        .toList()))
+                .containsExactly("after commit");
+    }
+
+    @Test
+    void aCallSiteThatOnlyAFaultReachesIsTried() {
+        add(Phase.STEADY, "1send@1");
+        add(Phase.SLOW_SENDS, "1send@1 1send@9");
+
+        assertThat(names(chosen(false))).contains("before send9", "after send9");
+    }
+
+    /** Searches with the given outcomes, and checks that each window's ends and their neighbours were tried. */
+    private List<Window> windows(Predicate<CrashPoint> unsafe) throws InterruptedException {
+        Set<CrashPoint> tried = new HashSet<>(chosen(true));
+        List<Window> windows = new WindowSearch(sequence(), new WindowSearch.Crashes() {
+                    @Override
+                    public boolean wasTried(CrashPoint point) {
+                        return tried.contains(point);
+                    }
+
+                    @Override
+                    public String consequence(CrashPoint point) {
+                        tried.add(point);
+                        return unsafe.test(point) ? "loses results" : "";
+                    }
+                })
+                .around(chosen(true));
+        windows.stream()
+                .filter(Window::bounded)
+                .forEach(window -> assertThat(tried)
+                        .contains(
+                                window.first(),
+                                window.last(),
+                                points.get(window.first().number() - 2),
+                                points.get(window.last().number())));
+        assertThat(tried).hasSizeLessThan(points.size() / 3);
+        return windows;
+    }
+
+    @Test
+    void aWindowAcrossTheEdgeOfTheChosenCycleHasBothEnds() throws InterruptedException {
+        add(Phase.STEADY, "1send 1mark 1commit");
+        Set<String> unsafe = Set.of("after commit", "before send");
+
+        assertThat(windows(point -> unsafe.contains(point.describe())))
+                .singleElement()
+                .satisfies(window -> assertThat(names(window.points())).containsExactly("after commit", "before send"));
+    }
+
+    @Test
+    void theEndOfALongWindowIsFoundWithoutTryingAllItsPoints() throws InterruptedException {
+        for (int batch = 0; batch < 4; batch++) {
+            add(Phase.STEADY, "1send");
+            points.subList(points.size() - 2, points.size()).replaceAll(PointSequenceTest::asCommit);
+        }
+        points.forEach(point -> phases.put(point, Phase.STEADY));
+
+        List<Window> windows = windows(point -> point.number() % (2 * INPUTS) > 1);
+
+        assertThat(windows.get(0).bounded()).isTrue();
+        assertThat(names(List.of(windows.get(0).first(), windows.get(0).last())))
+                .containsExactly("after send", "before commit");
+    }
+
+    private static CrashPoint asCommit(CrashPoint point) {
+        ProgramEffect commit = new ProgramEffect(Kind.REQUEST, "commit");
+        return new CrashPoint(
+                point.number(), 9, 1, commit, point.after(), 1, "", false, true, point.inputs(), 0, List.of());
+    }
+
+    @Test
+    void aWindowWithoutASafePointIsNotBounded() throws InterruptedException {
+        add(Phase.STEADY, "1db 1db");
+
+        assertThat(windows(point -> true)).singleElement().matches(window -> !window.bounded());
     }
 }

@@ -20,6 +20,7 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,37 +28,50 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Kills an instance at a {@link CrashPoint}, which it must reach within {@link #MAX_WAIT}. The heal restarts it.
+ * Kills an instance at a {@link CrashPoint}, which it must reach before the schedule ends. The heal restarts it.
  *
- * @param point the number of the point
+ * @param point the description of the point, such as {@code after Produce to orders}
+ * @param nth see {@link CrashPoint#occurrence}; if empty, the next point counts
+ * @param place see {@link CrashPoint#place}; if empty, any
  */
-public record CrashFault(Selector instance, int point) implements Fault {
-    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+public record CrashFault(Selector instance, String point, Optional<Integer> nth, Optional<String> place)
+        implements Fault {
+
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     public static final FaultKind KIND = FaultKind.of(
                     "crash-point",
-                    "kills an instance just before or after one of its effects, then restarts it: instance, number",
-                    "{instance: instance(1), number: 12}",
+                    "kills an instance just before or after one of its effects, then restarts it: instance, point, nth, place",
+                    "{instance: instance(1), point: after OffsetCommit, nth: 12}",
                     MappingSyntax.of(
                             key("instance", NameSyntax.NODES_OR_INSTANCES, "The instance that reaches the point.")
                                     .required(),
+                            key("point", ScalarSyntax.TEXT, "The point, as 'sunder crash-points' prints it.")
+                                    .required(),
                             key(
-                                            "number",
-                                            ScalarSyntax.integer(1, CrashPointLog.LIMIT),
-                                            "The number in application/crash-points.jsonl of a run.")
-                                    .required()),
+                                    "nth",
+                                    ScalarSyntax.integer(1, Integer.MAX_VALUE),
+                                    "Its occurrence, counted from the first start of the instance. By default, the next one."),
+                            key(
+                                    "place",
+                                    ScalarSyntax.TEXT,
+                                    "Its position among equal effects in a row, such as '2 since OffsetCommit'.")),
                     CrashFault::read)
             .inFamily(KillFault.KIND.family())
             .terminatingNodes()
-            .onlyInSimulation()
-            .excludedFromRandom("'replay --crash-points' tries the points in turn");
+            .excludedFromRandom("'sunder crash-points' tries the points in turn");
 
     private static Fault read(Entries entries, ClusterNames names) {
         Selector instance = names.nodesOrInstances(entries.required("instance"));
         if (!(instance instanceof InstanceSelector)) {
             throw entries.required("instance").error("one instance was expected, such as instance(1)");
         }
-        return new CrashFault(instance, entries.integer("number"));
+        return new CrashFault(
+                instance,
+                entries.required("point").text(),
+                entries.find("nth").map(nth -> nth.integer(1, Integer.MAX_VALUE)),
+                entries.find("place").map(YamlValue::text));
     }
 
     @Override
@@ -67,12 +81,12 @@ public record CrashFault(Selector instance, int point) implements Fault {
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("instance", instance.yaml(), "number", point);
+        return YamlMapping.of("instance", instance.yaml(), "point", point, "nth", nth, "place", place);
     }
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        return new CrashFault(replacement.apply(instance), point);
+        return new CrashFault(replacement.apply(instance), point, nth, place);
     }
 
     @Override
@@ -83,17 +97,23 @@ public record CrashFault(Selector instance, int point) implements Fault {
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        Instance selected = context.instance(instance.ids().get(0));
+        CrashPointLog points = selected.crashPoints();
+        CrashPointLog.Target target = new CrashPointLog.Target(selected.number(), point, nth, place);
         return Optional.of(new InstanceInjection(context, instance, InstanceInjection.Action.KILL) {
             @Override
-            void awaitMoment(Instance selected) {
-                CrashPointLog points = selected.crashPoints();
-                points.arm(point);
-                Deadline.after(MAX_WAIT).await(() -> points.reached().isPresent(), Duration.ofMillis(10), "crashing");
-                if (points.reached()
-                        .filter(one -> one.instance() == selected.number())
-                        .isEmpty()) {
-                    points.arm(0);
-                    throw new FaultException(selected.name() + " did not reach crash point " + point);
+            public void start() {
+                try {
+                    if (points.arm(target)) {
+                        Deadline.after(MAX_WAIT)
+                                .await(() -> points.hasReached(target) || points.hasEnded(), POLL_INTERVAL, "crashing");
+                    }
+                    if (!points.hasReached(target)) {
+                        throw new FaultException(selected.name() + " did not reach this point '" + point + "' in time");
+                    }
+                    super.start();
+                } finally {
+                    points.disarm(target, !selected.isAlive());
                 }
             }
         });

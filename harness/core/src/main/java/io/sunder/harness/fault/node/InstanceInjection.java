@@ -59,7 +59,6 @@ class InstanceInjection implements Injection {
     @Override
     public void start() {
         for (Instance instance : instances) {
-            awaitMoment(instance);
             if (action == Action.KILL ? !instance.isAlive() : instance.state() != Instance.State.RUNNING) {
                 throw new FaultException(instance.name() + " is not running");
             }
@@ -81,9 +80,6 @@ class InstanceInjection implements Injection {
             }
         }
     }
-
-    /** Returns when the fault is due for an instance. */
-    void awaitMoment(Instance instance) {}
 
     @Override
     public Optional<String> witness() {

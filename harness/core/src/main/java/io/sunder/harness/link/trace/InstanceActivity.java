@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -27,7 +26,6 @@ public final class InstanceActivity {
     private final Map<String, Set<String>> groupTopics = new HashMap<>();
     private final Map<Long, String> groupByConnection = new HashMap<>();
     private final Set<String> committingGroups = new TreeSet<>();
-    private BiConsumer<String, String> requests = (instance, api) -> {};
 
     /**
      * The activity at one moment.
@@ -60,9 +58,6 @@ public final class InstanceActivity {
     /** Handles a request of an instance, or a response to it. */
     synchronized void exchanged(String instance, long connection, MessageBody body) {
         connected.add(instance);
-        if (body instanceof MessageBody.RequestBody) {
-            requests.accept(instance, body.api());
-        }
         if (body instanceof FetchApi.Request fetch) {
             consuming.add(instance);
             fetching.add(instance);
@@ -90,11 +85,6 @@ public final class InstanceActivity {
 
     private void consumes(String group, String partition) {
         groupTopics.computeIfAbsent(group, unused -> new TreeSet<>()).add(PartitionName.topicOf(partition));
-    }
-
-    /** Passes the instance and the API of each request from now on to a listener. */
-    public synchronized void onRequest(BiConsumer<String, String> listener) {
-        requests = listener;
     }
 
     /** Forgets the fetch offsets, because an instance that has since been killed may have reached them. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,7 @@ public final class TraceRecorder implements AutoCloseable {
     private volatile LongSupplier nextEvent = () -> 0;
     private volatile boolean hasRemoteEngines;
     private InstanceActivity activity = new InstanceActivity();
+    private Optional<InstanceRequests> requests = Optional.empty();
     private long originNanos;
     private boolean failed;
 
@@ -135,6 +137,7 @@ public final class TraceRecorder implements AutoCloseable {
                 .forEach(exactProxies::add);
         TrafficDecoder traffic = new TrafficDecoder(names, metadata, feed, newer);
         activity = traffic.activity();
+        requests = Optional.of(new InstanceRequests(mesh, names, newer));
         boolean hasInstances = proxies.values().stream()
                 .anyMatch(link -> InstanceNames.number(link.from()).isPresent());
         LongSupplier marker = () -> nextEvent.getAsLong();
@@ -146,7 +149,7 @@ public final class TraceRecorder implements AutoCloseable {
         try {
             List<CaptureSource> sources = mesh.capture(
                     new FrameCapture.Selection(proxies.keySet(), traffic.apiKeys(hasInstances), newer.definitions()),
-                    new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview()));
+                    new FrameCapture.Context(nanoTime, marker, listener, new FeedPreview(requests.get())));
             hasRemoteEngines = sources.size() > 1;
             decoder = Optional.of(traffic);
             merger = Optional.of(new CaptureMerger(sources, nanoTime, marker, this::accept));
@@ -180,6 +183,11 @@ public final class TraceRecorder implements AutoCloseable {
         return activity;
     }
 
+    /** Returns the requests of the instances, unless the recorder has not been started. */
+    public synchronized Optional<InstanceRequests> instanceRequests() {
+        return requests;
+    }
+
     /** Returns why no traffic is being followed; empty if it is. */
     public synchronized Optional<String> whyStopped() {
         return decoder.isPresent() ? Optional.empty() : Optional.of(stopReason);
@@ -204,19 +212,43 @@ public final class TraceRecorder implements AutoCloseable {
     }
 
     private final class FeedPreview implements FrameCapture.Preview {
+
+        private final InstanceRequests instances;
+
+        FeedPreview(InstanceRequests instances) {
+            this.instances = instances;
+        }
+
         @Override
-        public boolean isActive() {
-            return feed.hasSubscribers();
+        public boolean isActive(String proxy) {
+            return (feed.hasSubscribers() && routes.containsKey(proxy)) || instances.watches(proxy);
         }
 
         @Override
         public boolean isExact(String proxy) {
-            return exactProxies.contains(proxy);
+            return exactProxies.contains(proxy) || instances.watches(proxy);
+        }
+
+        @Override
+        public List<CompletableFuture<Handling>> arrivedUnparsed(String proxy, boolean request) {
+            return instances.watches(proxy) ? instances.arrivedUnparsed(proxy, request) : List.of();
+        }
+
+        @Override
+        public List<CompletableFuture<Handling>> arrived(
+                String proxy, long connection, boolean request, ByteBuffer frame) {
+            List<CompletableFuture<Handling>> waits = new ArrayList<>();
+            if (instances.watches(proxy)) {
+                waits.addAll(instances.arrived(proxy, connection, request, frame.slice()));
+            }
+            if (feed.hasSubscribers()) {
+                waits.addAll(showToFeed(proxy, connection, request, frame));
+            }
+            return waits;
         }
 
         /** An engine in this process is the first of its mesh. */
-        @Override
-        public List<CompletableFuture<Handling>> arrived(
+        private List<CompletableFuture<Handling>> showToFeed(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
             if (request && !feed.awaits(ApiKeys.forId(frame.getShort(0)).name, true)) {
                 return List.of();

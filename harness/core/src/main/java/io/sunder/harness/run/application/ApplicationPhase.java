@@ -75,8 +75,12 @@ final class ApplicationPhase {
                 .print("app       " + application.instances().size() + " instance(s) process "
                         + (sender.isPresent() ? "the input" : String.join(", ", application.reads()))
                         + "; the schedule starts");
-        running.activity().onRequest(running.deployment().crashPoints()::requested);
-        running.deployment().crashPoints().begin(active.nemesis()::isStopped);
+        running.deployment()
+                .crashPoints()
+                .begin(
+                        active.nemesis()::isStopped,
+                        () -> sender.map(InputSender::sent)
+                                .orElseGet(() -> active.workload().stats().acknowledged()));
         time.restart();
     }
 
@@ -102,7 +106,7 @@ final class ApplicationPhase {
             }
             record(outcome);
             if (outcome.catchUp().problem().isEmpty()) {
-                recordFaultFreeRun();
+                recordFaultFreeRun(outcome.listings().orElse(List.of()));
             }
         } catch (ListingException e) {
             history.record(CatchUp.failed(Map.of(), e.getMessage()));
@@ -186,6 +190,7 @@ final class ApplicationPhase {
                         + switch (set) {
                             case EXPECTED -> " expected";
                             case DEAD_LETTERS -> " dead letters";
+                            case FAULT_FREE_DEAD_LETTERS -> " dead letters without faults";
                             case ACTUAL, ELSEWHERE -> " read";
                         }
                         + (application.outputs().size() > 1 ? " for " + output.name() : ""));
@@ -201,27 +206,46 @@ final class ApplicationPhase {
     }
 
     /** The application stops first, because the second run may need the same ports and files. */
-    private void recordFaultFreeRun() throws InterruptedException {
-        List<Output> outputs = application.outputs().stream()
+    private void recordFaultFreeRun(List<Listing> listings) throws InterruptedException {
+        List<Output> compared = application.outputs().stream()
                 .filter(output -> output.expected() instanceof Output.Expected.FaultFreeRun)
                 .toList();
+        List<Output> rejecting = listings.stream()
+                .filter(listing -> !listing.deadLetters().isEmpty())
+                .map(Listing::output)
+                .filter(output -> output.maxDeadLettersPercent().isEmpty())
+                .toList();
         try {
-            if (!outputs.isEmpty()) {
-                List<StoredRecord> input = expected.written();
-                running.deployment().close();
-                new FaultFreeRun(run, active.bed(), application)
-                        .results(input).stream()
-                                .filter(listing -> outputs.contains(listing.output()))
-                                .forEach(listing -> record(ResultSet.EXPECTED, listing.output(), listing.results()));
+            boolean hadFaults = !active.nemesis().injected().isEmpty();
+            for (Listing listing :
+                    !compared.isEmpty() || (hadFaults && !rejecting.isEmpty()) ? withoutFaults() : listings) {
+                if (compared.contains(listing.output())) {
+                    record(ResultSet.EXPECTED, listing.output(), listing.results());
+                } else if (rejecting.contains(listing.output())) {
+                    record(ResultSet.FAULT_FREE_DEAD_LETTERS, listing.output(), listing.deadLetters());
+                }
             }
         } catch (ListingException e) {
-            recordUnavailable(ResultSet.EXPECTED, outputs, e.getMessage());
+            recordUnavailable(ResultSet.EXPECTED, compared, e.getMessage());
+            recordUnavailable(ResultSet.FAULT_FREE_DEAD_LETTERS, rejecting, e.getMessage());
         }
+    }
+
+    private List<Listing> withoutFaults() throws ListingException, InterruptedException {
+        if (sender.isPresent()) {
+            throw new ListingException(
+                    "input that is sent cannot be repeated without faults; set 'max-dead-letters-percent'", true);
+        }
+        List<StoredRecord> input = expected.written();
+        running.deployment().close();
+        return new FaultFreeRun(run, active.bed(), application).results(input);
     }
 
     /** The history gets only the first line. The others are the end of a log. */
     private void recordUnavailable(ResultSet set, List<Output> outputs, String problem) {
-        problem.lines().forEach(run.console()::print);
+        if (!outputs.isEmpty()) {
+            problem.lines().forEach(run.console()::print);
+        }
         outputs.forEach(output -> history.record(new ResultsUnavailable(
                 set,
                 application.outputs().indexOf(output),

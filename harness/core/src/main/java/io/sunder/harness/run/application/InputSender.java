@@ -45,6 +45,11 @@ final class InputSender implements AutoCloseable {
         thread.start();
     }
 
+    /** Returns the number of inputs whose sends have ended. */
+    long sent() {
+        return sent.size();
+    }
+
     private void sendAll() {
         int rate = running.run().scenario().workload().get(Workload.RATE);
         boolean accepted = true;

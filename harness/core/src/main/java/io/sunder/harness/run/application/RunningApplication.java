@@ -61,6 +61,7 @@ final class RunningApplication implements AutoCloseable {
                 environment,
                 listener,
                 () -> ApplicationNetwork.of(bed.cluster(), run.settings().images(), run.console()::progress));
+        deployment.observeCrashPoints(bed.trace().instanceRequests());
         this.topics = new ApplicationTopics(bed.brokers().clientProperties());
     }
 

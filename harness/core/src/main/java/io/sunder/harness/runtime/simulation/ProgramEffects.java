@@ -1,5 +1,6 @@
 package io.sunder.harness.runtime.simulation;
 
+import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.simulator.application.JavaCommand;
 import io.sunder.simulator.hooks.MountedFiles;
@@ -11,7 +12,6 @@ import io.sunder.simulator.kernel.SocketObserver;
 import io.sunder.simulator.net.SimulatedNetwork;
 import java.io.File;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the writes of a simulated program to sockets and to {@code SUNDER_DATA}, and refuses connections to the outside. */
@@ -29,13 +28,15 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
             "(java|jdk|sun|io\\.sunder\\.(simulator|harness\\.(runtime\\.simulation|application)))\\..*");
     private static final Pattern CLIENTS = Pattern.compile("org\\.apache\\.kafka\\.(clients|common)\\..*");
 
+    private static final int MAX_FRAMES = 8;
+
     private final SimulatedProcess process;
     private final JavaCommand java;
     private final Map<String, String> variables;
     private final RunningProgram.EffectObserver observer;
 
     /** The effect on a file that each thread has begun. */
-    private final Map<Long, String> begun = new HashMap<>();
+    private final Map<Long, ProgramEffect> begun = new HashMap<>();
 
     ProgramEffects(
             SimulatedProcess process,
@@ -64,12 +65,8 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     }
 
     @Override
-    public void write(byte[] data, Runnable write) {
-        ByteBuffer frame = ByteBuffer.wrap(data);
-        boolean request = data.length > Long.BYTES
-                && frame.getInt() == data.length - Integer.BYTES
-                && ApiKeys.hasId(frame.getShort(Integer.BYTES));
-        String effect = request ? ApiKeys.forId(frame.getShort()).name : "a write to a socket";
+    public void write(InetSocketAddress remote, byte[] data, Runnable write) {
+        ProgramEffect effect = observer.ofWrite(process.spec().name(), remote, data);
         reach(effect, false, Arrays.hashCode(data));
         write.run();
         reach(effect, true, 0);
@@ -100,8 +97,9 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
         }
     }
 
-    private void begin(String effect, int checksum) {
+    private void begin(String text, int checksum) {
         if (!SimulatedThread.current().isolation().isActive()) {
+            ProgramEffect effect = ProgramEffect.local(text);
             reach(effect, false, checksum);
             begun.put(SimulatedThread.current().id(), effect);
         }
@@ -110,7 +108,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     @Override
     public void changed() {
         SimulatedThread thread = SimulatedThread.current();
-        String effect = thread.isolation().isActive() ? null : begun.remove(thread.id());
+        ProgramEffect effect = thread.isolation().isActive() ? null : begun.remove(thread.id());
         if (effect != null) {
             reach(effect, true, 0);
         }
@@ -126,10 +124,10 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     }
 
     /** A thread cannot stand still in a class initializer, and logging is not part of every replay. */
-    private void reach(String effect, boolean after, int checksum) {
+    private void reach(ProgramEffect effect, boolean after, int checksum) {
         SimulatedThread thread = SimulatedThread.current();
         if (!thread.isolation().isActive()
-                && observer.reached(process.spec().name(), effect, after, checksum, () -> frame(thread))) {
+                && observer.reached(process.spec().name(), effect, after, checksum, () -> callSite(thread))) {
             while (process.isAlive()) {
                 process.pause();
                 thread.delay(0);
@@ -138,18 +136,20 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     }
 
     /** Kafka's clients send from threads of their own, while the thread that caused it waits in one of their methods. */
-    private String frame(SimulatedThread current) {
+    private List<String> callSite(SimulatedThread current) {
         List<StackTraceElement> callers = Stream.concat(Stream.of(current), process.threads().stream())
                 .flatMap(thread -> Stream.of(thread.stackTrace())
                         .takeWhile(frame -> !frame.getClassName().equals(Simulation.class.getName()))
                         .dropWhile(frame -> !thread.equals(current) && !is(CLIENTS, frame)))
                 .filter(frame -> !is(JDK, frame) && !is(CLIENTS, frame))
                 .toList();
-        return Stream.concat(callers.stream().filter(frame -> java.owns(frame.getClassName())), callers.stream())
-                .findFirst()
+        List<StackTraceElement> own = callers.stream()
+                .filter(frame -> java.owns(frame.getClassName()))
+                .toList();
+        return (own.isEmpty() ? callers.stream().limit(1) : own.stream().limit(MAX_FRAMES))
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
                         + frame.getLineNumber() + ")")
-                .orElse("");
+                .toList();
     }
 
     private static boolean is(Pattern classes, StackTraceElement frame) {

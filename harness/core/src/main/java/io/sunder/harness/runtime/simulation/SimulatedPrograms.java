@@ -25,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the {@code java} commands of an application as processes of the current simulation. */
 final class SimulatedPrograms implements RunningProgram.Host {
@@ -32,7 +33,7 @@ final class SimulatedPrograms implements RunningProgram.Host {
     private final Map<Long, SimulatedProcess> processes = new LinkedHashMap<>();
 
     private final Map<String, ThreadScheduler> schedulers = new HashMap<>();
-    private RunningProgram.EffectObserver observer = (program, effect, after, checksum, frame) -> false;
+    private RunningProgram.@Nullable EffectObserver observer;
 
     @Override
     public RunningProgram start(String name, String command, Path directory, Map<String, String> variables, Path log) {
@@ -43,7 +44,7 @@ final class SimulatedPrograms implements RunningProgram.Host {
             JavaCommand java = JavaCommand.parse(command, directory, environment);
             SimulatedProcess process =
                     JavaProcess.start(name, java, environment, SimulatedNode.append(log), WorkerLoop.RUN_DIRECTORY);
-            ProgramEffects effects = new ProgramEffects(process, java, variables, observer);
+            ProgramEffects effects = new ProgramEffects(process, java, variables, Objects.requireNonNull(observer));
             process.observeSockets(effects);
             process.mount(effects);
             schedulerOf(name).host(process);

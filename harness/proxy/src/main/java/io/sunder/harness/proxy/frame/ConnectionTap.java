@@ -19,6 +19,7 @@ public final class ConnectionTap {
     private final FrameCapture capture;
     private final String proxy;
     private final ProtocolState protocolState;
+    private final boolean captured;
     private final long connection;
     /** The selected requests that have no response yet. */
     private final ArrayDeque<RequestHead> inFlight = new ArrayDeque<>();
@@ -26,12 +27,14 @@ public final class ConnectionTap {
     private long frames;
     private boolean stopped;
     private boolean open;
+    private boolean awaitsResponse;
 
     public ConnectionTap(FrameCapture capture, String proxy, ProtocolState protocolState) {
         this.capture = capture;
         this.proxy = proxy;
         this.protocolState = protocolState;
-        this.open = capture.selectsProxy(proxy);
+        this.captured = capture.selectsProxy(proxy);
+        this.open = captured;
         this.stopped = !open;
         this.connection = open ? capture.nextConnection() : -1;
     }
@@ -86,7 +89,7 @@ public final class ConnectionTap {
     }
 
     boolean isPreviewed() {
-        return !stopped && capture.preview().isActive();
+        return (!stopped || !captured) && capture.preview().isActive(proxy);
     }
 
     boolean isExact() {
@@ -95,6 +98,16 @@ public final class ConnectionTap {
 
     List<CompletableFuture<Handling>> preview(boolean request, ByteBuffer frame) {
         return capture.preview().arrived(proxy, connection, request, frame);
+    }
+
+    boolean isCaptured() {
+        return captured;
+    }
+
+    List<CompletableFuture<Handling>> previewUnparsed(boolean request) {
+        boolean beginsMessage = request || awaitsResponse;
+        awaitsResponse = request;
+        return beginsMessage ? capture.preview().arrivedUnparsed(proxy, request) : List.of();
     }
 
     /** Reports a frame, and returns its number. */

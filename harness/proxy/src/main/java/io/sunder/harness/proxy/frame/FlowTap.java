@@ -85,6 +85,9 @@ public final class FlowTap {
 
     /** Shows the frames of the current chunk to the preview, and returns the futures that they must wait for. */
     public List<CompletableFuture<Handling>> preview() {
+        if (!connection.isCaptured()) {
+            return connection.previewUnparsed(requests);
+        }
         return unreported.stream()
                 .flatMap(frame -> connection.preview(requests, frame.bytes.slice()).stream())
                 .toList();

@@ -52,8 +52,8 @@ public final class FrameCapture implements CaptureSource {
 
     /** Sees captured frames before any toxic does, on the event loop. Its methods must not throw. */
     public interface Preview {
-        /** Returns whether frames should be shown now. */
-        default boolean isActive() {
+        /** Returns whether the traffic of a proxy should be shown now. */
+        default boolean isActive(String proxy) {
             return false;
         }
 
@@ -68,6 +68,14 @@ public final class FrameCapture implements CaptureSource {
          */
         default List<CompletableFuture<Handling>> arrived(
                 String proxy, long connection, boolean request, ByteBuffer frame) {
+            return List.of();
+        }
+
+        /**
+         * Like {@link #arrived}, for a proxy that is not captured and may carry any protocol. A request is what the
+         * client has sent at one time, and its response the first bytes from the server after it.
+         */
+        default List<CompletableFuture<Handling>> arrivedUnparsed(String proxy, boolean request) {
             return List.of();
         }
     }

@@ -1,0 +1,164 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.RunResult;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.RunOptions;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.report.CrashPointSummary;
+import io.sunder.harness.run.SimulatedRun;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.simulation.WorkerHosts;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.search.crash.CrashSweep;
+import io.sunder.harness.search.crash.SweepSchedule;
+import io.sunder.harness.search.trial.SavedRun;
+import io.sunder.harness.search.trial.TrialRunner;
+import io.sunder.harness.search.trial.UsageException;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.workloads.application.Application;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder crash-points}: finds where a crash of an application loses or duplicates results. */
+@Command(
+        name = "crash-points",
+        description = {
+            "Finds where a crash of your application loses or repeats work.",
+            "It runs the application once, with a backlog and slow sends in place of the scenario's faults. It then repeats"
+                    + " that run with a crash before and after each effect of one cycle. A java command is simulated if possible.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder crash-points billing.yaml",
+            "  sunder crash-points billing.yaml --runtime process --keep-faults",
+            "",
+            "Exit code: 1 if there is an unsafe window, or the first run is invalid; else 2 if a point is undecided, or a",
+            "program, call site or destination was never tried; else 0."
+        })
+final class CrashPointsCommand implements Callable<Integer> {
+
+    @Parameters(
+            paramLabel = "SCENARIO",
+            description = "The scenario of an application, or the run of an interrupted command, which then continues.")
+    private String scenario = "";
+
+    @Option(names = "--all", description = "Try every point, and not only those of one cycle.")
+    private boolean all;
+
+    @Option(
+            names = "--keep-faults",
+            description = "Inject the scenario's faults, in place of a backlog and slow sends.")
+    private boolean keepFaults;
+
+    @Option(names = "--json", description = "Print the result as JSON, and all other output to standard error.")
+    private boolean json;
+
+    @Mixin
+    private RunOptions options = new RunOptions();
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        SimulatedRun.expectFew();
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            Path directory = Path.of(scenario);
+            if (!Files.isDirectory(directory)) {
+                RunResult first = runWithoutCrash(shutdown.runs(), console);
+                if (first.verdict().outcome() != Outcome.VALID) {
+                    console.note("no crash was tried, because the run is not valid without one");
+                    new RunOutput(console, first.verdict()).printVerdict(first.directory());
+                    RunOutput.printSequel(console, first.directory(), first.verdict());
+                    return shutdown.exitWith(ExitCode.of(first.verdict().outcome()));
+                }
+                directory = first.directory().path();
+            }
+            SavedRun saved = SavedRun.open(directory.toString(), directory, options.overrides.trust.policy());
+            saved.runtime().prepare(console);
+            CrashSweep sweep = new CrashSweep(saved, all, new TrialRunner(shutdown.runs()), console);
+            Optional<CrashPointSummary> summary = sweep.execute();
+            if (summary.isEmpty()) {
+                console.result("stopped; to continue: "
+                        + NextCommands.command("crash-points " + NextCommands.word(directory) + (all ? " --all" : "")));
+                return shutdown.exitWith(ExitCode.UNKNOWN);
+            }
+            return shutdown.exitWith(print(summary.get(), RunDirectory.of(saved.directory()), sweep, console));
+        }
+    }
+
+    private RunResult runWithoutCrash(OngoingRuns runs, Console console) throws InterruptedException {
+        Scenario written = options.applyTo(options.overrides.parse(scenario, ScenarioLibrary.resolve(scenario)));
+        RunSettings settings = settings(written, options.runtime.choice());
+        if (options.runtime.choice().runtime().isEmpty()) {
+            settings = simulated(written, console).orElse(settings);
+        }
+        Validation.require(settings);
+        settings.runtime().prepare(console);
+        console.print(
+                "scenario  " + written.name() + " on " + settings.cluster().target()
+                        + settings.runtime().qualifier().map(" "::concat).orElse("") + ", first without a crash");
+        return runs.execute(settings, created -> console.print("run       " + NextCommands.relative(created.path())));
+    }
+
+    private Optional<RunSettings> simulated(Scenario written, Console console) {
+        Optional<String> obstacle;
+        try {
+            RunSettings settings = settings(written, options.runtime.choice().on(Runtimes.forExactReplay()));
+            Validation.require(settings);
+            obstacle = WorkerHosts.obstacle(console::progress);
+            if (obstacle.isEmpty()) {
+                return Optional.of(settings);
+            }
+        } catch (ScenarioException | UsageException e) {
+            obstacle = Optional.of(String.valueOf(e.getMessage()));
+        }
+        console.note("using real nodes, which takes longer than simulation: " + obstacle.get());
+        return Optional.empty();
+    }
+
+    private RunSettings settings(Scenario written, RuntimeChoice choice) {
+        Application application = CrashSweep.applicationOf(written);
+        Scenario swept = keepFaults
+                ? written
+                : SweepSchedule.replacingFaults(
+                        written, application, choice.orDefault().replaysExactly());
+        return options.settings(swept, ScenarioWriter.textWithSecrets(swept), choice);
+    }
+
+    private int print(CrashPointSummary summary, RunDirectory run, CrashSweep sweep, Console console) {
+        int code = !summary.windows().isEmpty()
+                ? ExitCode.INVALID
+                : summary.undecided().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+        console.conclude(ExitCode.summary(code, "PASSED", "FAILED", summary.headline()));
+        summary.lines().forEach(console::result);
+        console.verbatim(console.render(TerminalSummary.sequel()
+                .addPath("report", NextCommands.relative(run.report()))
+                .addPath("junit", NextCommands.relative(sweep.junitFile()))));
+        if (json) {
+            System.out.println(summary.json());
+        }
+        return code;
+    }
+}
