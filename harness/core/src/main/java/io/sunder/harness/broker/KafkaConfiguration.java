@@ -223,8 +223,7 @@ public final class KafkaConfiguration {
         }
         String controllers = join(
                 layout.controllers(),
-                each -> each.asVoter() + ":"
-                        + id(cluster + "/" + each.node().name()));
+                each -> each.asVoter() + ":" + id(cluster + "/" + each.node().name()));
         return List.of("--initial-controllers", controllers);
     }
 

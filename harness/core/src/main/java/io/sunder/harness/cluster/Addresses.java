@@ -126,7 +126,10 @@ public abstract class Addresses {
     /** Returns the addresses and paths needed to configure a node. */
     public final NodeLayout layout(Node node, String data) {
         List<ControllerAddress> controllers = controllers().stream()
-                .map(each -> new ControllerAddress(each, port(each, Purpose.CONTROLLER), topology.host(each).id()))
+                .map(each -> new ControllerAddress(
+                        each,
+                        port(each, Purpose.CONTROLLER),
+                        topology.host(each).id()))
                 .toList();
         return new NodeLayout(
                 node,

@@ -1,10 +1,10 @@
 package io.sunder.harness.search.assess;
 
 import io.sunder.harness.diagnosis.baseline.Baseline;
-import java.util.List;
 import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.harness.search.trial.TrialResult.Status;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**

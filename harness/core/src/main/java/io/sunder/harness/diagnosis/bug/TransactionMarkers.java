@@ -101,7 +101,12 @@ final class TransactionMarkers {
 
     /** Returns whether the coordinator has completed the batch's open transaction, and is not merely stuck in it. */
     private boolean isOrphaned(DumpedBatch batch) {
-        return run.history().progress().stableOffsets().orphans(partition.index().name()).stream()
+        return run
+                .history()
+                .progress()
+                .stableOffsets()
+                .orphans(partition.index().name())
+                .stream()
                 .anyMatch(orphan -> orphan.transaction().producerId() == batch.producer());
     }
 

@@ -6,7 +6,6 @@ import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.scenario.Scenario;
