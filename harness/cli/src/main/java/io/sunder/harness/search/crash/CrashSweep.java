@@ -32,6 +32,7 @@ import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -233,8 +234,12 @@ public final class CrashSweep {
                 .filter(point -> point.number() < window.first().number() && real.canTry(point))
                 .reduce((earlier, later) -> later)
                 .stream();
-        List<CrashPoint> candidates = Stream.concat(window.points().stream().filter(real::canTry), before)
-                .toList();
+        // The ends of a long window shift in a real run.
+        int middle = (window.first().number() + window.last().number()) / 2;
+        Stream<CrashPoint> inside = window.points().stream()
+                .filter(real::canTry)
+                .sorted(Comparator.comparing(point -> Math.abs(point.number() - middle)));
+        List<CrashPoint> candidates = Stream.concat(inside, before).toList();
         if (candidates.isEmpty()) {
             return "simulation only: no request is near this window";
         }

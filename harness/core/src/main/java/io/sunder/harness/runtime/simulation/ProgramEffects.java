@@ -145,6 +145,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
                 .toList();
         List<StackTraceElement> own = callers.stream()
                 .filter(frame -> java.owns(frame.getClassName()))
+                .distinct()
                 .toList();
         return (own.isEmpty() ? callers.stream().limit(1) : own.stream().limit(MAX_FRAMES))
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
