@@ -75,7 +75,8 @@ class ScenarioLibraryTest {
         assertTrue(examples.size() > 5);
         for (String text : examples) {
             Scenario example = ScenarioFile.parse("example", text.startsWith("name:") ? text : "name: part\n" + text);
-            assertTrue(!example.faults().isEmpty() || example.nemesis().isPresent(), text);
+            // "sunder crash-points" adds the faults of an application.
+            assertTrue(!example.faults().isEmpty() || example.nemesis().isPresent() || example.instances() > 0, text);
         }
     }
 
