@@ -108,16 +108,21 @@ final class EpisodeGenerator implements Episodes {
         }
     }
 
-    /** A simulation follows only its scenario. On processes, the executor ends the episode. */
+    /**
+     * A simulation follows only its scenario. On processes, the executor ends the episode. A short metadata log may be
+     * deleted before any link has carried its records, and the invariants are then not checked.
+     */
     private Limits limits(FeatureSet features) {
-        boolean slow = sampler.properties(features).contains(Precondition.LONG_TIMEOUTS);
+        Set<Precondition> properties = sampler.properties(features);
+        boolean slow = properties.contains(Precondition.LONG_TIMEOUTS);
+        boolean mayLoseEvidence = properties.contains(Precondition.SHORT_METADATA_LOG);
         return settings.runtime().runsInWorker()
-                ? limits(slow ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY)
+                ? limits(slow ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY, mayLoseEvidence)
                         .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
-                : limits(RECOVERY);
+                : limits(RECOVERY, mayLoseEvidence);
     }
 
-    private static Limits limits(Duration recovery) {
+    private static Limits limits(Duration recovery, boolean mayLoseEvidence) {
         return new Limits(
                 TIME_LIMIT,
                 Optional.empty(),
@@ -127,7 +132,7 @@ final class EpisodeGenerator implements Episodes {
                 Optional.empty(),
                 Map.of(),
                 Limits.UNLIMITED_TRACE,
-                false);
+                mayLoseEvidence);
     }
 
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */

@@ -187,6 +187,21 @@ class EpisodeGeneratorTest {
     }
 
     @Test
+    void onlyAnEpisodeThatDeletesItsMetadataLogMayLoseEvidence() {
+        Set<String> shortLog = Set.of("short-metadata-log");
+        for (FeatureChoice choice :
+                List.of(new FeatureChoice(shortLog, Set.of()), new FeatureChoice(Set.of(), shortLog))) {
+            EpisodeGenerator generator = generator(Runtimes.named("simulation"), choice);
+
+            assertThat(generator
+                            .scenario(generator.draw(1, draws), "t", 1)
+                            .limits()
+                            .allowLostEvidence())
+                    .isEqualTo(choice.excluded().isEmpty());
+        }
+    }
+
+    @Test
     void anEpisodeEndsWithAtMostOneChain() {
         FeatureChoice choice = new FeatureChoice(Set.of("short-metadata-log", "broker-outage"), Set.of());
         EpisodeGenerator generator = generator(Runtimes.named("simulation"), choice);
