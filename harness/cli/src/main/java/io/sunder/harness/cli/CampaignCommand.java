@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "campaign",
         description = {
-            "Runs every scenario with every seed, and reports the failure rates.",
+            "Runs every scenario with every seed, and reports failure rates.",
             "Results are saved in --folder. Repeat the command to resume an interrupted campaign.",
             ""
         },

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "hunt",
         description = {
-            "Searches for unknown bugs with many short episodes of random faults.",
+            "Searches for unknown bugs in short episodes of random faults.",
             "It simulates them if it can, shrinks new findings, and confirms them on real nodes. Run it again to resume.",
             "With a scenario, such as that of your application, only the faults are random.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",

@@ -117,7 +117,7 @@ public final class Main implements Runnable {
     @Command(
             name = "broker",
             description = {
-                "Starts the built-in broker alone. It has no groups or transactions.",
+                "Starts the built-in broker, which has no groups or transactions.",
                 "'sunder broker --help' lists its options."
             })
     static final class BrokerCommand implements Runnable {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Converts a history to JSON Lines, EDN or CSV, or exports its trace.",
+            "Exports a history as JSON Lines, EDN or CSV, or its trace.",
             "The formats are jsonl (decompressed), edn (Jepsen's format) and csv (one line per record that was sent or read).",
             ""
         },
