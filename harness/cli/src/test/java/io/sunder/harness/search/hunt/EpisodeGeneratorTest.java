@@ -105,9 +105,8 @@ class EpisodeGeneratorTest {
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
         if (runtime.hasRealNodes()) {
             kinds.add("raise-metadata-version"); // the next episode would use the same cluster
-        } else {
-            kinds.add("crash-point"); // it needs an application
         }
+        kinds.add("crash-point"); // it needs an application
         for (int i = 0; i < 500; i++) {
             EpisodePlan plan = generator.draw(1 + 40 * i, draws);
             Scenario scenario = generator.scenario(plan, "t", i);
