@@ -205,6 +205,14 @@ class ProgressTest {
                         + rounds(20, "2: poll\n2: ok\n2: read a #=#\n")));
     }
 
+    @Test
+    void aConsumerThatPassesOnlyMarkersAdvancesUntilItsPositionStops() throws Exception {
+        String start = START + "2: assign-beginning a\n2: read a 0=0\n";
+        String sent = "1: send a 10# @ 10#\n8: read a 10#=10#\n";
+        assertEquals("", check(start + rounds(20, sent + "2: passes a #\n")));
+        assertEquals("no-progress", check(start + rounds(20, sent + "2: passes a 7\n")));
+    }
+
     /** Writes and reads the records 1 to 50 of partition a, and one of b, in a process that is not under test. */
     private static String backlog() {
         return START

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  * 1: whole a 10 @ 5 | poll                 both: begin and commit
  * 2: poll                                  then 2: ok a 0=10 1=11, b 3=7 | 2: ok | 2: fail | 2: info
  * 2: read a 0=10 1=11, b 3=7               both: poll and ok; ?=10 without an offset
+ * 2: passes a 7                            a poll returns no record, and advances the position to 7
  * 2: truncated a 7 5                       a poll fails: the log diverges at offset 5, below the position 7
  * 2: throws TimeoutException               a poll fails with an error
  * 2: assign a b | 2: assign-beginning a b  assignment, invoked and ok
@@ -250,6 +251,11 @@ public final class HistoryText {
                         ? ",\"error\":\"" + rest + "\""
                         : ",\"truncated\":{\"%s\":[%s,%s]}".formatted((Object[]) rest.split(" ", -1));
                 row(process, "fail", "poll", "[[\"poll\"]]", field);
+            }
+            case "passes" -> {
+                String positions = ",\"positions\":{\"%s\":%s}".formatted((Object[]) rest.split(" ", -1));
+                row(process, "invoke", "poll", "[[\"poll\"]]", "");
+                row(process, "ok", "poll", "[[\"poll\",{}]]", positions);
             }
             case "crash" -> row(process, "info", "crash", "null", "");
             case "ok", "fail", "info" -> complete(process, verb, rest);

@@ -1,5 +1,7 @@
 package io.sunder.workloads.client;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.PolledRecords;
@@ -29,6 +31,10 @@ public abstract class RecordedReader {
     final HistoryRecorder history;
     final WorkloadRecords records;
     private final PolledRecords polled = new PolledRecords();
+
+    /** The position after the last fetch from each partition. A fetch may be empty, or have only markers. */
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+
     private Optional<ClientProgress.Client> client = Optional.empty();
     private boolean ended;
 
@@ -110,6 +116,13 @@ public abstract class RecordedReader {
             }
             client.ifPresent(owner -> owner.advanced(name));
         }
+        received.nextOffsets().forEach((partition, next) -> {
+            Long before = positions.put(partition, next.offset());
+            if (before != null && next.offset() > before && !received.partitions().contains(partition)) {
+                polled.advancedTo(records.name(partition), next.offset());
+                client.ifPresent(owner -> owner.advanced(records.name(partition)));
+            }
+        });
         return polled;
     }
 

@@ -33,6 +33,10 @@ final class ReadPosition {
     private long rewoundFromOffset;
 
     private long rewoundEvent = -1;
+
+    /** The highest position that the reader reached without a delivery. */
+    private long passedOffset;
+
     private boolean known;
     private long owner = NO_OWNER;
     private long assignedEvent;
@@ -50,6 +54,7 @@ final class ReadPosition {
     void seekToBeginning() {
         moveTo(0);
         reachedOffset = 0;
+        passedOffset = 0;
         rewoundEvent = -1;
     }
 
@@ -89,6 +94,17 @@ final class ReadPosition {
                 lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
         moveTo(inOrder ? next : Math.max(next, nextOffset));
         if (!inOrder || next == Long.MAX_VALUE || reaches(next, poll.index())) {
+            advanced(poll.time());
+        }
+    }
+
+    /**
+     * Records that a poll passed offsets without a record for the reader: markers, aborted records, or gaps that
+     * compaction has left. The reader still awaits the same record, so that one which skips it stalls in the end.
+     */
+    void passed(long position, Event poll) {
+        if (position > Math.max(passedOffset, reachedOffset)) {
+            passedOffset = position;
             advanced(poll.time());
         }
     }

@@ -145,6 +145,9 @@ final class ReadProgress {
                         .delivered(lastOffset, event, reader.group.isEmpty() || assignment != Assignment.SHARE);
             }
         }
+        for (int i = 0; reader != null && i < event.partitionCount(); i++) {
+            position(reader, event.process(), event.partition(i)).passed(event.endOffset(i), event);
+        }
     }
 
     /** Adds the partitions of a member's topics that have appeared since the last call. */

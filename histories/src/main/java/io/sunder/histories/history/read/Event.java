@@ -355,7 +355,10 @@ public final class Event {
         return recordValues[i];
     }
 
-    /** Returns the number of partitions in an assignment, commit, rebalance, end offsets request or replica read. */
+    /**
+     * Returns the number of partitions in an assignment, commit, rebalance, end offsets request or replica read. In a
+     * poll, it is the number of partitions in which the consumer advanced without returning a record.
+     */
     public int partitionCount() {
         return partitionCount;
     }
@@ -366,8 +369,8 @@ public final class Event {
 
     /**
      * Returns the offset of the i-th partition. In an end offsets response this is the end offset, and in a commit the
-     * committed offset. In a rebalance it is the member's starting offset, {@link #UNKNOWN_OFFSET} or
-     * {@link #REVOKED}.
+     * committed offset. In a poll it is the consumer's position. In a rebalance it is the member's starting offset,
+     * {@link #UNKNOWN_OFFSET} or {@link #REVOKED}.
      */
     public long endOffset(int i) {
         return endOffsets[i];

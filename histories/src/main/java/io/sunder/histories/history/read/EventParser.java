@@ -26,7 +26,7 @@ public final class EventParser {
 
     /** The fields whose parsers describe an invalid element without naming the field. */
     private static final Set<String> NESTED_FIELDS =
-            Set.of("value", "record-keys", "tombstones", "consumed", "leader-epochs", "truncated");
+            Set.of("value", "record-keys", "tombstones", "consumed", "leader-epochs", "positions", "truncated");
 
     private static final Set<OperationKind> RETURN_OFFSETS =
             Set.of(OperationKind.END_OFFSETS, OperationKind.COMMIT, OperationKind.COMMITTED_OFFSETS);
@@ -158,6 +158,7 @@ public final class EventParser {
             case "tombstones" -> MicroOps.tombstones(parser, event);
             case "consumed" -> consumed(parser);
             case "leader-epochs" -> leaderEpochs(parser);
+            case "positions" -> positions(parser);
             case "truncated" -> truncated(parser);
             case "error" -> error(parser);
             case "value" -> {
@@ -274,6 +275,15 @@ public final class EventParser {
                 event.addLeaderEpoch(partitions.id(name), (int) epoch, Tokens.nonNegative(parser, "an offset"));
                 Tokens.end(parser, "a leader epoch [epoch,offset]");
             }
+        }
+    }
+
+    /** Parses the positions after a poll: {@code {"orders-0":1010}}. */
+    private void positions(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.START_OBJECT) {
+            offsets(parser);
+        } else {
+            reject(parser, "a map from partition to offset");
         }
     }
 

@@ -201,7 +201,7 @@ public final class HistoryRecorder implements AutoCloseable {
     public long okPoll(int process, PolledRecords records) {
         LineBuffer tail = startEvent(process, EventType.OK, OperationKind.POLL).put(POLLED);
         records.write(tail, this::encoded);
-        records.writeLeaderEpochs(tail.put(']').put(']'), this::encoded);
+        records.writeFields(tail.put(']').put(']'), this::encoded);
         return append(tail);
     }
 
@@ -332,7 +332,7 @@ public final class HistoryRecorder implements AutoCloseable {
         requireCompletion(type);
         LineBuffer tail = startEvent(process, type, OperationKind.TXN);
         transaction.write(tail, this::encoded, true);
-        transaction.writeLeaderEpochs(tail, this::encoded);
+        transaction.writePollFields(tail, this::encoded);
         if (transaction.committing()) {
             tail.put(COMMIT_INVOKED).put(transaction.commitInvoked());
         }

@@ -1,5 +1,6 @@
 package io.sunder.histories.history.write;
 
+import java.util.TreeMap;
 import io.sunder.histories.history.LineBuffer;
 import io.sunder.histories.history.LineBuffer.LongPairs;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ public final class PolledRecords {
     /** The leader epoch of the last record of each partition, including earlier polls. */
     private final Map<String, Integer> lastEpochs = new HashMap<>();
 
+    /** The position in each partition in which the consumer advanced without returning a record. */
+    private final Map<String, Long> positions = new TreeMap<>();
+
     private int count;
     private boolean hasEpochs;
 
@@ -41,6 +45,11 @@ public final class PolledRecords {
         }
         slot.records.add(offset, value);
         count++;
+    }
+
+    /** Records that the consumer passed offsets without a record for it, such as markers and aborted records. */
+    public void advancedTo(String partition, long position) {
+        positions.put(partition, position);
     }
 
     /** Makes the next record of each partition record its leader epoch. Call it when partitions are assigned. */
@@ -72,12 +81,19 @@ public final class PolledRecords {
             slot.epochs.clear();
         }
         used.clear();
+        positions.clear();
         count = 0;
         hasEpochs = false;
     }
 
-    /** Writes the event's {@code leader-epochs} field, if any record starts an epoch. */
-    void writeLeaderEpochs(LineBuffer line, Function<String, byte[]> encoded) {
+    /** Writes the event's fields {@code positions} and {@code leader-epochs}, unless they would be empty. */
+    void writeFields(LineBuffer line, Function<String, byte[]> encoded) {
+        if (!positions.isEmpty()) {
+            line.put(',').putString("positions").put(':').put('{');
+            positions.forEach((partition, position) ->
+                    line.next().put(encoded.apply(partition)).put(':').put((long) position));
+            line.put('}');
+        }
         if (hasEpochs) {
             line.put(',').putString("leader-epochs").put(':').put('{');
             for (Slot slot : used) {

@@ -115,9 +115,9 @@ public final class RecordedTransaction {
         line.put('}');
     }
 
-    void writeLeaderEpochs(LineBuffer line, Function<String, byte[]> encoded) {
+    void writePollFields(LineBuffer line, Function<String, byte[]> encoded) {
         if (polled != null) {
-            polled.writeLeaderEpochs(line, encoded);
+            polled.writeFields(line, encoded);
         }
     }
 
