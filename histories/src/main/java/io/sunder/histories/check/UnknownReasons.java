@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.cluster.ClusterHealth;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -180,7 +181,7 @@ final class UnknownReasons {
                 add(Kind.FAULT_NOT_HEALED, name + " was never healed");
             }
             Kind failure = history.faults().healFailedInCluster(fault) ? Kind.NOT_RECOVERED : Kind.FAULT_FAILED;
-            fault.problem().ifPresent(problem -> add(failure, name + " failed: " + problem));
+            fault.problem().filter(problem -> !ClusterHealth.explainsFailedHeal(history, fault)).ifPresent(problem -> add(failure, name + " failed: " + problem));
         }
         history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
         history.faults().notes().recoveryProblems().forEach(problem -> add(Kind.NOT_RECOVERED, "recovery: " + problem));

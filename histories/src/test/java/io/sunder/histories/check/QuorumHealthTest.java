@@ -1,9 +1,13 @@
 package io.sunder.histories.check;
 
+import java.nio.file.Files;
+import java.io.IOException;
 import static io.sunder.histories.history.EventType.INFO;
 import static io.sunder.histories.history.EventType.INVOKE;
 import static io.sunder.histories.history.EventType.OK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.event.QuorumEvent;
@@ -84,6 +88,22 @@ class QuorumHealthTest {
         assertEquals("", judge(removed + create(1, EventType.INVOKE, EventType.INFO)));
         assertEquals("", judge(create(1, EventType.INVOKE) + removed + create(1, EventType.OK)));
         assertEquals("", judge(removed + written + added));
+    }
+
+    @Test
+    void aViolationOfItsOwnNodeExplainsWhyAFaultCouldNotBeHealed() throws IOException {
+        String violation = line(new CommittedVoterSet(5, List.of(102, 103))) + create(1, INVOKE, OK);
+        String fault = "nemesis: shuffle-voters f1 begin controller-%d\n%snemesis: shuffle-voters f1 end controller-%1$d ! stuck\n";
+
+        assertFalse(reportsTheFailedHeal(fault.formatted(101, violation)));
+        assertTrue(reportsTheFailedHeal(fault.formatted(102, violation)));
+        assertTrue(reportsTheFailedHeal(fault.formatted(101, "") + violation));
+    }
+
+    private boolean reportsTheFailedHeal(String history) throws IOException {
+        Path file = HistoryText.write(directory, history);
+        Files.writeString(file, Files.readString(file).replace("\"error\":", "\"error-source\":\"cluster\",\"error\":"));
+        return HistoryCheck.check(file).unknownMessages().stream().anyMatch(message -> message.endsWith("stuck"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.verdict.UnknownReason;
+import java.util.function.Consumer;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -23,11 +25,29 @@ public final class ClusterHealth {
 
     /** Judges the node exits, the recovery report and the quorum of a history. Every finding is an example. */
     public static void check(RunEvidence run, Report report) {
-        HistoryIndex history = run.history();
+        findings(run.history(), report::add)
+                .forEach(finding -> report.add(summary(finding, run.history().times())));
+    }
+
+    /**
+     * Returns whether the cluster failed to heal a fault after one of the fault's own nodes had violated a guarantee. The
+     * failure is then part of that violation: a leader that ignores its removal, for example, cannot be added again.
+     */
+    public static boolean explainsFailedHeal(HistoryIndex history, RecordedFault fault) {
+        return history.faults().healFailedInCluster(fault)
+                && findings(history, reason -> {}).stream()
+                        .filter(finding -> finding.anomalyClass() == AnomalyClass.VIOLATION)
+                        .map(Finding::example)
+                        .filter(example -> fault.targets().contains(example.partition()))
+                        .anyMatch(example -> example.events().stream()
+                                .allMatch(event -> event > fault.beginIndex() && event < fault.endEventOrNever()));
+    }
+
+    private static List<Finding> findings(HistoryIndex history, Consumer<UnknownReason> unknown) {
         ClusterTimeline cluster = history.cluster();
         List<RecordedFault> faults = cluster.faults().all();
         List<Finding> findings = new ArrayList<>();
-        new NodeExits(cluster.incarnations()).check(faults, findings::add, report::add);
+        new NodeExits(cluster.incarnations()).check(faults, findings::add, unknown);
         findings.addAll(OfflineLogDirs.check(cluster.incarnations(), faults));
         Set<Integer> failed = cluster.incarnations().exits().stream()
                 .filter(exit -> cluster.incarnations().isLast(exit) && isViolation(exit, findings))
@@ -42,9 +62,9 @@ public final class ClusterHealth {
                                 history.cluster(),
                                 failed,
                                 controllerFailed)
-                        .check(findings::add, report::add));
-        new QuorumHealth(history, findings::add, report::add).check(failed);
-        findings.forEach(finding -> report.add(summary(finding, history.times())));
+                        .check(findings::add, unknown));
+        new QuorumHealth(history, findings::add, unknown).check(failed);
+        return findings;
     }
 
     private static boolean isViolation(Exit exit, List<Finding> findings) {
