@@ -45,10 +45,13 @@ final class DumpedLog extends ClientLog {
                     + "|(?: key: (?<key>.*?))?(?: payload: ?(?<payload>.*))?| .*)",
             Pattern.DOTALL);
     private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|-?\\d+ is followed by \\d+"
-            + "|Found \\d+ invalid bytes .*|Ignoring unknown file .*");
+            + "|Found \\d+ invalid bytes .*|Ignoring unknown file .*|\\[?(?:\\.\\.\\.|\\x{2026})]?\\s*");
 
     /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
     private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
+
+    /** The partition of pasted lines, which do not name theirs. */
+    private static final String EXCERPT = "excerpt-0";
 
     private static final int MAX_RECORDS = 5_000_000;
 
@@ -62,10 +65,11 @@ final class DumpedLog extends ClientLog {
     @Override
     public boolean matches(List<String> firstLines) {
         List<String> lines = firstLines.stream().map(String::strip).toList();
-        return lines.stream().anyMatch(line -> line.startsWith(DUMPING))
+        boolean hasHeader = lines.stream().anyMatch(line -> line.startsWith(DUMPING))
                 && lines.stream()
                         .anyMatch(line -> START.matcher(line).matches()
                                 || OTHER_FILE.matcher(line).matches());
+        return hasHeader || lines.stream().anyMatch(line -> BATCH.matcher(line).matches());
     }
 
     @Override
@@ -77,15 +81,26 @@ final class DumpedLog extends ClientLog {
         return REMARK.matcher(text).matches() || ToolNotices.matches(text);
     }
 
-    /** Splits a dump into the sections of its files. Text before the first, and other files, are skipped. */
+    /** Splits a dump into the sections of its files. Other files are skipped, and so is other text before the first. */
     private static final class Dump implements Reader {
         private final List<Segment> segments = new ArrayList<>();
         private Optional<Segment> segment = Optional.empty();
+        private boolean begun;
 
         @Override
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
-            if (text.startsWith(DUMPING)) {
+            if (!begun && (BATCH.matcher(text).matches() || START.matcher(text.strip()).matches())) {
+                begun = true;
+                segment = Optional.of(new Segment("", EXCERPT));
+                segments.add(segment.get());
+                segment.get().read(text);
+                return Entry.of(
+                        Entry.UNTIMED,
+                        sink -> sink.note("lines without a header were taken for the partition " + EXCERPT + "; to name"
+                                + " another, put a line such as '" + DUMPING + "/data/orders-0/0.log' before them"));
+            } else if (text.startsWith(DUMPING)) {
+                begun = true;
                 // Such a directory is no replica, and may belong to an earlier topic of the same name.
                 boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
                 segment = abandoned ? Optional.empty() : startSection(text.strip());
@@ -184,10 +199,11 @@ final class DumpedLog extends ClientLog {
 
         private void batch(Matcher line) {
             payloadMayContinue = false;
-            if (startOffset.isEmpty()) {
-                throw new MalformedEventException("comes before a line 'Log starting offset: ...'");
-            }
             LogBatch next = header(line);
+            if (startOffset.isEmpty()) { // an excerpt
+                endOffset = next.firstOffset();
+                startOffset = OptionalLong.of(endOffset);
+            }
             endBatch();
             if (next.leaderEpoch() >= 0 && next.lastOffset() >= endOffset) {
                 DumpedReplica.addIfNew(epochs, new Epoch(next.leaderEpoch(), Math.max(endOffset, next.firstOffset())));

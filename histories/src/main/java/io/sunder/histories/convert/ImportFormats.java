@@ -43,8 +43,8 @@ public final class ImportFormats {
         String problem =
                 "is not in a supported import format: it starts with '" + ImportNotes.excerpt(firstLines.get(0)) + "'";
         String hint = ToolNotices.matches(firstLines.get(0))
-                ? "; a broker's log belongs to 'sunder report HISTORY LOG...'"
-                : "";
+                ? "; a broker's log belongs to 'sunder report LOG...'"
+                : "; a plain list of values needs an option such as --read-back";
         return detect(firstLines).orElseThrow(() -> source.error(1, problem + hint + "; expected " + expected()));
     }
 

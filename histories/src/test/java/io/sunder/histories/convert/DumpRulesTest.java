@@ -110,8 +110,28 @@ class DumpRulesTest {
         assertEquals(OUT_OF_ORDER, check(twoBatches().idempotent(2, 3).idempotent(3, 4)));
         assertEquals(OUT_OF_ORDER, check(twoBatches().sequence(0).plain(2)));
         assertEquals(OUT_OF_ORDER, check(twoBatches().producerEpoch(1).idempotent(2, 2)));
-        assertEquals("valid", check(dump().idempotent(0, Integer.MAX_VALUE).idempotent(1, 0)));
+        assertEquals("valid", check(dump("/d/stock-0", 1L << 31).idempotent(1L << 31, Integer.MAX_VALUE).idempotent((1L << 31) + 1, 0)));
         assertEquals("valid", check(dump("/d/stock-0", 9).idempotent(9, 7).idempotent(10, 8)));
+    }
+
+    @Test
+    void theFirstSequenceNumbersMustFitIntoTheOffsetsThatAreMissing() throws IOException {
+        String undecided = "unknown, undecided 1 nonmonotonic-send";
+        assertEquals(undecided, check(dump().idempotent(0, 1).idempotent(1, 2)));
+        assertEquals(undecided, check(dump("/d/stock-0", 9).idempotent(9, 10)));
+        assertEquals("valid", check(dump("/d/stock-0", 9).idempotent(9, 9)));
+        assertEquals("valid", compacted(dump().idempotent(2, 1)));
+    }
+
+    @Test
+    void pastedLinesNeedNoHeader() throws IOException {
+        DumpText start = dump("/d/stock-0", 9).idempotent(9, 7);
+        assertEquals("valid", check(withoutHeader(start) + "...\n"));
+        assertEquals(OUT_OF_ORDER, check("This is what we saw:\n" + withoutHeader(start.idempotent(10, 9))));
+    }
+
+    private static String withoutHeader(DumpText dump) {
+        return dump.toString().substring(dump.toString().indexOf("baseOffset"));
     }
 
     @Test

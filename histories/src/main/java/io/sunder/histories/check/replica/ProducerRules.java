@@ -108,6 +108,9 @@ final class ProducerRules {
                     .filter(text -> !mayHaveExpired(last.get(batch.producerId()), appendedByMs))
                     .or(() -> mayBeForgotten ? Optional.empty() : sequenceProblem(next))
                     .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));
+            if (!lastData.containsKey(batch.producerId()) && hasSequence(batch) && batch.sequence() > next.missingOffsets) {
+                firstSequencesMissing(batch);
+            }
             last.put(batch.producerId(), next);
             if (batch.type() != LogBatch.Type.CONTROL) {
                 lastData.put(batch.producerId(), next);
@@ -139,6 +142,18 @@ final class ProducerRules {
                 + " have the same producer id " + copy.producerId() + ", epoch " + copy.producerEpoch()
                 + ", sequence number " + copy.sequence() + " and checksum";
         add(AnomalyKind.DUPLICATE, ruling, copy, text);
+    }
+
+    /** A leader accepts any sequence number from a producer that it does not know (KIP-360), so it hides such a loss. */
+    private void firstSequencesMissing(LogBatch batch) {
+        String text = "producer id " + batch.producerId() + " starts with sequence number " + batch.sequence()
+                + " at offset " + batch.firstOffset() + ", and the earlier offsets do not have its first records";
+        add(
+                AnomalyKind.NONMONOTONIC_SEND,
+                Ruling.undecided("in " + partition + ", " + text
+                        + "; they were lost, unless it wrote them to an earlier topic of this name"),
+                batch,
+                text);
     }
 
     private Optional<String> epochProblem(LogBatch batch) {
