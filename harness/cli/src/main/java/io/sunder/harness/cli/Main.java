@@ -1,5 +1,7 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.cli.option.SimilarCommands;
+import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.cli.history.BaselineCommand;
 import io.sunder.harness.cli.history.CheckCommand;
 import io.sunder.harness.cli.history.ExplainCommand;
@@ -284,8 +286,13 @@ public final class Main implements Runnable {
     private static int usage(ParameterException error) {
         CommandLine line = error.getCommandLine();
         System.err.println("sunder: " + error.getMessage());
-        if (!UnmatchedArgumentException.printSuggestions(error, System.err)) {
-            System.err.println("        try: " + line.getCommandSpec().qualifiedName() + " --help");
+        List<String> similar = error instanceof UnmatchedArgumentException unmatched
+                ? SimilarCommands.to(unmatched.getUnmatched().get(0), commandLine().getCommandSpec())
+                : List.of();
+        if (!similar.isEmpty()) {
+            System.err.println("  did you mean " + Suggestion.quoted(similar, "or") + "?");
+        } else if (line.getParent() == null || !UnmatchedArgumentException.printSuggestions(error, System.err)) {
+            System.err.println("  try: " + line.getCommandSpec().qualifiedName() + " --help");
         }
         return ExitCode.USAGE;
     }

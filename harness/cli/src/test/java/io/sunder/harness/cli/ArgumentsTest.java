@@ -115,7 +115,12 @@ class ArgumentsTest {
             list everything                       | 'everything' cannot be listed
             check a.jsonl scenario quickstart     | 'scenario' is a subcommand and must directly follow 'check'
             report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
-            runn                                  | Did you mean: sunder run or sunder hunt?
+            runn                                  | did you mean 'sunder run'?
+            serve                                 | did you mean 'sunder report serve'?
+            opne latest                           | did you mean 'sunder report open'?
+            run app.yaml --crash-points           | did you mean 'sunder crash-points'?
+            run --sead 3                          | --seed
+            frobnicate                            | try: sunder --help
             """)
     void rejectsInvalidArgumentsWithOneLine(String arguments, String expected) {
         Ended ended = sunder(arguments.split(" "));
