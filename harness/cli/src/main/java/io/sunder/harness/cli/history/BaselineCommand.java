@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
@@ -133,8 +134,8 @@ public final class BaselineCommand implements Runnable {
         @Option(
                 names = "--anomaly",
                 paramLabel = "ANOMALY",
-                description = "Add only the findings with this anomaly; may be repeated.")
-        private List<AnomalyKind> anomalies = new ArrayList<>();
+                description = "Add only the findings with this anomaly, or of this guarantee; may be repeated.")
+        private List<AnomalySelector> anomalies = new ArrayList<>();
 
         @Option(names = "--file", paramLabel = "FILE", description = "The baseline (default: ${DEFAULT-VALUE}).")
         private Path file = Path.of(BaselineFile.DEFAULT_NAME);
@@ -151,7 +152,7 @@ public final class BaselineCommand implements Runnable {
             List<ViolationGroup> selected =
                     examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.kafka()).stream()
                             .filter(group -> anomalies.isEmpty()
-                                    || anomalies.contains(group.signature().anomaly()))
+                                    || anomalies.stream().anyMatch(chosen -> chosen.includes(group.signature().anomaly())))
                             .toList();
             if (selected.isEmpty()) {
                 throw new UsageException("the run has no " + (anomalies.isEmpty() ? "violation" : "such violation"));
