@@ -76,7 +76,7 @@ public final class AssessmentReport {
         String losses = losing + " of " + counted(rows.size(), "failure") + " lost acknowledged records";
         Optional<String> mustNot = names(row -> isRequired(row) && row.lost() > 0);
         if (mustNot.isPresent()) {
-            clauses.add(losses + "; " + mustNot.get() + " must not");
+            clauses.add(losses + "; none may be lost in " + mustNot.get());
         }
         names(row -> row.result().status() == Status.INVALID)
                 .ifPresent(names -> clauses.add("Kafka violated a guarantee in " + names));

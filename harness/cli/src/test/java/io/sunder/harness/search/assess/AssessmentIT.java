@@ -137,7 +137,7 @@ class AssessmentIT {
     void aLossFailsTheAssessmentInAllItsSummaries() throws IOException, InterruptedException {
         AssessmentReport report = assess(ACKS_1.files, ACKS_1.failure, Set.of(), 1);
 
-        assertThat(report.headline()).isEqualTo("1 of 1 failure lost acknowledged records; leader-crash must not");
+        assertThat(report.headline()).isEqualTo("1 of 1 failure lost acknowledged records; none may be lost in leader-crash");
         assertThat(report.cures())
                 .singleElement()
                 .asString()
