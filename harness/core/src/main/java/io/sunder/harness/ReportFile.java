@@ -62,6 +62,25 @@ public final class ReportFile {
                                 .flatMap(HistoryHeader::started)
                                 .or(() -> HistoryImport.started(HistorySource.of(history))),
                         ZoneId.systemDefault());
+        return write(checked, preparation, history, logs, report);
+    }
+
+    /** Writes the report of server logs for which there is no history, and returns its path. */
+    public static Path write(BrokerLogs logs, Path report) {
+        return RunException.wrapIo(report + " cannot be written", () -> {
+            Path empty = Files.createTempFile("sunder-", ".jsonl");
+            try {
+                Files.writeString(empty, "{\"format\":\"sunder-history/1\",\"run\":\"broker logs\"}\n");
+                ReportPreparation preparation = new ReportPreparation();
+                return write(HistoryCheck.examine(HistorySource.of(empty), preparation), preparation, empty, logs, report);
+            } finally {
+                Files.delete(empty);
+            }
+        });
+    }
+
+    private static Path write(
+            CheckedHistory checked, ReportPreparation preparation, Path history, BrokerLogs logs, Path report) {
         return RunException.wrapIo(report + " cannot be written", () -> {
             if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
                 throw new HistoryException(

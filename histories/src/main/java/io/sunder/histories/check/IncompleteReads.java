@@ -1,6 +1,5 @@
 package io.sunder.histories.check;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.index.FinalReads;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -64,7 +63,7 @@ final class IncompleteReads {
                 missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
-                return Optional.of(CONSUMER.named(reread.process()) + " read "
+                return Optional.of(history.clients().consumer(reread.process()) + " read "
                         + history.partition(partition).name()
                         + " again from the beginning and received nothing"
                         + (highestOffset < 0 ? "" : " after offset " + highestOffset) + " (event "

@@ -1,5 +1,7 @@
 package io.sunder.histories.explain;
 
+import java.util.Comparator;
+import java.util.Optional;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -27,7 +29,7 @@ record ChosenFinding(Verdict verdict, Finding finding) {
                                                 && finding.kind().guarantee().isDamaging()));
         CheckedHistory checked = HistoryCheck.examine(file, historyIndex, candidate);
         Verdict verdict = checked.verdict();
-        Stream<Finding> examples = Stream.concat(verdict.leading().stream(), verdict.violations().stream())
+        Stream<Finding> examples = Stream.concat(leading(verdict).stream(), verdict.violations().stream())
                 .flatMap(Findings::each);
         Stream<Finding> ordered = query.choice().isPresent()
                 ? checked.matches().stream()
@@ -47,5 +49,14 @@ record ChosenFinding(Verdict verdict, Finding finding) {
                         .orElse(where
                                 + " has no violation, loss or duplicate; select a finding with --anomaly, or a record with"
                                 + " --partition and --offset, --value or --event")));
+    }
+
+    /** One loss has several kinds of findings, for records that were read and others. The most frequent is typical. */
+    private static Optional<Findings> leading(Verdict verdict) {
+        return verdict.leading()
+                .flatMap(first -> Stream.concat(Stream.of(first), verdict.breaches().stream())
+                        .filter(found -> found.equals(first)
+                                || (first.kind().isLoss() && found.kind().isLoss() && found.anomalyClass() == first.anomalyClass()))
+                        .max(Comparator.comparingLong(Findings::count)));
     }
 }

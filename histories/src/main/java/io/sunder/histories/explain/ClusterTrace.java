@@ -1,5 +1,6 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.event.ApplicationEvent;
@@ -35,10 +36,15 @@ final class ClusterTrace implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        if (event.nemesis().orElse(null) instanceof FaultEvent fault && !(fault instanceof FaultEvent.Witnessed)) {
-            String targets = JsonMapper.shared().writeValueAsString(fault.targets());
-            String verb = fault instanceof FaultEvent.Begun ? "is injected" : "is healed";
-            add(event, Kind.FAULT, "fault " + fault.id() + " (" + fault.f() + " " + targets + ") " + verb);
+        if (event.nemesis().orElse(null) instanceof FaultEvent fault ) {
+            String name = "fault " + fault.id() + " (" + FaultSummary.describe(fault.f(), fault.targets()) + ")";
+            if (fault instanceof FaultEvent.Witnessed seen) {
+                add(event, Kind.WITNESS, "fault " + fault.id() + " has taken effect: " + seen.witness());
+            } else if (fault instanceof FaultEvent.Begun) {
+                add(event, Kind.FAULT, name + " is requested");
+            } else {
+                add(event, Kind.HEAL, name + " is healed");
+            }
         }
     }
 

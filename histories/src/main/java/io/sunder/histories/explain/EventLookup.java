@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.ClientRole;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
@@ -13,6 +13,7 @@ final class EventLookup implements HistoryVisitor {
     record Candidate(int partition, long value) {}
 
     private final long targetIndex;
+    private final ClientNames clients;
     private long highest = -1;
     private long below = -1;
     private long above = -1;
@@ -20,7 +21,8 @@ final class EventLookup implements HistoryVisitor {
     private Optional<String> description = Optional.empty();
     private Optional<Candidate> candidate = Optional.empty();
 
-    EventLookup(long targetIndex) {
+    EventLookup(long targetIndex, ClientNames clients) {
+        this.clients = clients;
         this.targetIndex = targetIndex;
     }
 
@@ -100,13 +102,13 @@ final class EventLookup implements HistoryVisitor {
             }
         }
         String many = records == 0 ? "no record" : records == 1 ? "one record" : records + " records";
-        String client = ClientRole.of(operation.kind()).named(event.process());
+        String client = clients.of(operation.kind(), event.process());
         describe(event, "the " + part + " of a " + operation.f() + " by " + client + ", with " + many);
     }
 
     @Override
     public void crashed(Event event) {
-        visit(event, "the crash of " + ClientRole.CLIENT.named(event.process()));
+        visit(event, "the crash of " + clients.of(event.kind(), event.process()));
     }
 
     @Override

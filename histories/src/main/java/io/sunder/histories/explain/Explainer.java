@@ -188,7 +188,7 @@ public final class Explainer {
     }
 
     private static Subject ofEvent(Path file, HistoryIndex historyIndex, RecordFinder finder, long index) {
-        EventLookup lookup = new EventLookup(index);
+        EventLookup lookup = new EventLookup(index, historyIndex.clients());
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), lookup);
         String description =
                 lookup.description().orElseThrow(() -> new NoSuchRecordException(lookup.notFoundMessage()));
@@ -243,12 +243,10 @@ public final class Explainer {
 
     private static Explanation trace(Path file, CheckedHistory checked, Subject subject, List<Finding> findings) {
         HistoryIndex historyIndex = checked.history();
-        Trace trace = new Trace(subject, historyIndex.values(), historyIndex.finalRead(subject.partition()));
+        Trace trace = new Trace(subject, historyIndex);
         HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), trace);
         return new Explanation(
-                checked.verdict().history(),
-                checked.verdict().events(),
-                checked.verdict().outcome(),
+                checked.verdict(),
                 subject.partitionName(),
                 LongStream.of(subject.sortedOffsets()).boxed().toList(),
                 values(historyIndex, subject),
@@ -266,7 +264,7 @@ public final class Explainer {
                 if (informative
                         && extent.partition().equals(subject.partitionName())
                         && subject.offsets().longStream().anyMatch(extent::covers)) {
-                    lines.add(extent.headline(found.kind()));
+                    lines.add(verdict.describe(found, extent));
                     extent.causes().forEach(cause -> lines.add("    " + cause.text()));
                 }
             }

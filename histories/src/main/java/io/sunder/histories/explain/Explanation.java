@@ -1,12 +1,15 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import java.util.HashSet;
+import java.util.Set;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictJson;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The timeline and findings of one record.
  *
- * @param history the name of the history file, without its directory
- * @param events the number of events in the history
- * @param outcome the outcome of the whole history
+ * @param verdict the verdict on the whole history
  * @param partition the topic-partition
  * @param offsets the record's offsets, ascending; empty if none is known
  * @param values the values observed at these offsets, starting with the requested one
@@ -32,9 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  *     has no trace file
  */
 public record Explanation(
-        String history,
-        long events,
-        Outcome outcome,
+        Verdict verdict,
         String partition,
         List<Long> offsets,
         List<RecordValue> values,
@@ -53,41 +52,49 @@ public record Explanation(
 
     static Explanation withoutRecord(
             Verdict verdict, String partition, List<TimelineEntry> timeline, List<Finding> findings) {
-        return new Explanation(
-                verdict.history(),
-                verdict.events(),
-                verdict.outcome(),
-                partition,
-                List.of(),
-                List.of(),
-                timeline,
-                findings,
-                List.of(),
-                Optional.empty());
+        return new Explanation(verdict, partition, List.of(), List.of(), timeline, findings, List.of(), Optional.empty());
     }
 
     /** Returns a copy with messages. */
     Explanation withMessages(Optional<MessageList> list) {
-        return new Explanation(history, events, outcome, partition, offsets, values, timeline, findings, extents, list);
+        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, list);
     }
 
-    /** Returns the record, its timeline and its findings as lines for a terminal, each terminated by {@code \n}. */
-    public String toText() {
+    /** Returns the few entries that tell how the first finding came about, by time. */
+    public List<TimelineEntry> story() {
+        return Story.of(verdict, timeline, findings);
+    }
+
+    /**
+     * Returns the verdict's first line, the story, the findings and the timeline as lines for a terminal, each
+     * terminated by {@code \n}.
+     *
+     * @param withMessages whether to list the messages of the protocol trace
+     */
+    public String toText(boolean withMessages) {
         StringBuilder text = new StringBuilder();
-        line(text, headline());
-        text.append(String.format(Locale.ROOT, "  %s, %,d events, verdict %s%n%n", history, events, outcome.json()));
-        text.append(timeline.isEmpty() ? "" : "    event        time\n");
-        for (TimelineEntry entry : timeline) {
-            text.append(String.format(Locale.ROOT, " %8d %9.3f s  ", entry.event(), entry.time() / 1e9));
-            line(text, entry.text());
+        line(text, verdict.outcome().name() + "  " + verdict.guarantees().headline());
+        line(text.append('\n'), headline());
+        for (TimelineEntry entry : story()) {
+            line(text, String.format(Locale.ROOT, "%9.3f s  %s", entry.time() / 1e9, entry.text()));
         }
-        messages.ifPresent(list -> text.append(timeline.isEmpty() ? "" : "\n").append(list.toText()));
         text.append("\nFindings\n");
         if (findings.isEmpty()) {
             text.append("  no anomalies for this " + (values.isEmpty() ? "message" : "record") + "\n");
         }
-        findings.forEach(finding -> finding(text, finding));
+        Set<String> printed = new HashSet<>();
+        findings.forEach(finding -> finding(text, finding, printed));
         extents.forEach(line -> line(text, "  " + line));
+        if (!timeline.isEmpty()) {
+            String events = GuaranteeText.counted(verdict.events(), "event");
+            line(text.append('\n'), "Timeline (selected from the " + events + " of " + verdict.history() + ")");
+            text.append("       time     event\n");
+        }
+        for (TimelineEntry entry : timeline) {
+            line(text, String.format(Locale.ROOT, "%9.3f s  %8d  %s", entry.time() / 1e9, entry.event(), entry.text()));
+        }
+        messages.ifPresent(list -> text.append('\n')
+                .append(withMessages ? list.toText() : "--verbose also lists the messages between the nodes.\n"));
         return text.toString();
     }
 
@@ -104,13 +111,16 @@ public record Explanation(
                 + values.stream().map(RecordValue::toString).collect(Collectors.joining(" and value "));
     }
 
-    private static void finding(StringBuilder text, Finding finding) {
+    /** Appends a finding, and those of its circumstances that are not among the {@code printed} ones. */
+    private static void finding(StringBuilder text, Finding finding, Set<String> printed) {
         AnomalyExample example = finding.example();
         String name = finding.kind().json() + " (" + finding.anomalyClass().json() + ")";
         line(text, "  " + name + ": " + example.explanation());
-        example.clause().ifPresent(clause -> line(text, "      allowed: " + clause));
-        if (!example.context().isEmpty()) {
-            line(text, "      context: " + String.join("; ", example.context()));
+        String permission = finding.anomalyClass() == AnomalyClass.VIOLATION ? "only the claim forbids it: " : "allowed: ";
+        example.clause().filter(printed::add).ifPresent(clause -> line(text, "      " + permission + clause));
+        String context = String.join("; ", example.context());
+        if (!context.isEmpty() && printed.add(context)) {
+            line(text, "      context: " + context);
         }
     }
 
@@ -123,32 +133,37 @@ public record Explanation(
      * {@code {"format":"sunder-explain/1","history":"...","events":17,"verdict":"invalid","key":"orders-0",
      * "offsets":[1],"values":[317],"happened":[{"event":3,"time":3000000,"kind":"invoked","text":"..."}],
      * "findings":[{"kind":"lost-write","class":"violation","key":"orders-0","offset":1,"value":317,"events":[3,4,16],
-     * "explanation":"..."}]}}. Times are nanoseconds since start, as in the history.
+     * "explanation":"..."}]}}. {@code headline} is the first line of the verdict, and {@code story} has the form of {@code happened}. Times are nanoseconds since start, as in the history.
      */
     public String toJson() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("format", "sunder-explain/1");
-        node.put("history", history);
-        node.put("events", events);
-        node.put("verdict", outcome.json());
+        node.put("history", verdict.history());
+        node.put("events", verdict.events());
+        node.put("verdict", verdict.outcome().json());
+        node.put("headline", verdict.guarantees().headline());
         node.put("key", partition);
         ArrayNode where = node.putArray("offsets");
         offsets.forEach(offset -> where.add(offset.longValue()));
         ArrayNode what = node.putArray("values");
         values.forEach(value -> what.add(VerdictJson.value(value)));
-        ArrayNode happened = node.putArray("happened");
-        for (TimelineEntry entry : timeline) {
-            happened.addObject()
-                    .put("event", entry.event())
-                    .put("time", entry.time())
-                    .put("kind", entry.kind().json())
-                    .put("text", entry.text());
-        }
+        entries(node.putArray("story"), story());
+        entries(node.putArray("happened"), timeline);
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
         extents.forEach(line -> node.withArrayProperty("extents").add(line.strip()));
         messages.ifPresent(list -> list.addTo(node));
         return node.toString();
+    }
+
+    private static void entries(ArrayNode array, List<TimelineEntry> entries) {
+        for (TimelineEntry entry : entries) {
+            array.addObject()
+                    .put("event", entry.event())
+                    .put("time", entry.time())
+                    .put("kind", entry.kind().json())
+                    .put("text", entry.text());
+        }
     }
 
     private static void finding(ObjectNode node, Finding finding) {
@@ -169,8 +184,11 @@ public record Explanation(
             END_OFFSET,
             FINAL_READ,
             FAULT,
+            WITNESS,
+            HEAL,
             CLUSTER,
-            REPLICA;
+            REPLICA,
+            OMITTED;
 
             /** Returns the name used in JSON. */
             public String json() {

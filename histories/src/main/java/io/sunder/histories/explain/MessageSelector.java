@@ -1,5 +1,6 @@
 package io.sunder.histories.explain;
 
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.explain.MessageList.Role;
 import io.sunder.histories.explain.MessageList.Row;
 import io.sunder.histories.history.TopicIncarnations;
@@ -211,7 +212,7 @@ final class MessageSelector {
 
     private static String name(String side, TraceMessage message) {
         return side.equals(TraceMessage.CLIENT) && !message.clientId().isEmpty()
-                ? message.clientId().replaceFirst("^sunder-", "")
+                ? ClientNames.ofClientId(message.clientId())
                 : side;
     }
 

@@ -1,6 +1,6 @@
 package io.sunder.histories.explain;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
@@ -26,6 +26,7 @@ final class PollTrace {
 
     private final Subject subject;
     private final LongFunction<String> describeValue;
+    private final ClientNames clients;
     private final long[] offsets;
     private final Sample reads = new Sample(FIRST, LAST, "polls that returned the record");
     private final Sample others = new Sample(FIRST, LAST, "polls that returned another value at the offset");
@@ -50,7 +51,8 @@ final class PollTrace {
         }
     }
 
-    PollTrace(Subject subject, LongFunction<String> describeValue, Optional<PartitionFinalRead> finalRead) {
+    PollTrace(Subject subject, LongFunction<String> describeValue, ClientNames clients, Optional<PartitionFinalRead> finalRead) {
+        this.clients = clients;
         this.subject = subject;
         this.describeValue = describeValue;
         this.offsets = subject.sortedOffsets();
@@ -120,7 +122,7 @@ final class PollTrace {
 
     private void read(Sample sample, Event event, long offset, long value) {
         String aborted = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
-        sample.add(CONSUMER, event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
+        sample.add(clients.consumer(event.process()), event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
     }
 
     /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
@@ -129,7 +131,7 @@ final class PollTrace {
             if (offset > position.last && offset < next) {
                 String evidence = describeSkip(position, next, withinPoll);
                 if (!evidence.isEmpty()) {
-                    skips.add(CONSUMER, event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
+                    skips.add(clients.consumer(event.process()), event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
                 }
             }
         }

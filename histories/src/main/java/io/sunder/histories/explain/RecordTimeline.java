@@ -1,6 +1,5 @@
 package io.sunder.histories.explain;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -44,7 +43,7 @@ final class RecordTimeline {
         this.all = new ArrayList<>(trace.entries());
         historyIndex.finalRead(subject.partition()).ifPresent(read -> finalRead(trace, read));
         this.from = all.stream()
-                        .filter(entry -> entry.kind() != Kind.END_OFFSET)
+                        .filter(entry -> entry.kind() != Kind.END_OFFSET && entry.kind() != Kind.OMITTED)
                         .mapToLong(TimelineEntry::time)
                         .min()
                         .orElse(0)
@@ -59,7 +58,7 @@ final class RecordTimeline {
         timeline.cluster(trace.stateChanges());
         timeline.replicas();
         timeline.application();
-        timeline.all.removeIf(entry -> entry.time() < timeline.from && entry.kind() == Kind.END_OFFSET);
+        timeline.all.removeIf(entry -> entry.time() < timeline.from && (entry.kind() == Kind.END_OFFSET || entry.kind() == Kind.OMITTED));
         timeline.all.sort(Comparator.comparingLong(TimelineEntry::time)
                 .thenComparingLong(TimelineEntry::event)
                 .thenComparing(TimelineEntry::kind));
@@ -73,7 +72,7 @@ final class RecordTimeline {
                 read.responseEvent(),
                 trace.finalReadTime(),
                 Kind.FINAL_READ,
-                "the final read, by " + CONSUMER.named(read.process()) + ", starts, and the log end offset is "
+                "the final read, by " + historyIndex.clients().consumer(read.process()) + ", starts, and the log end offset is "
                         + read.targetOffset() + "; " + reach + trace.finalReadValues()));
     }
 
@@ -115,19 +114,24 @@ final class RecordTimeline {
     }
 
     private void faults() {
-        Sample sample = new Sample(FIRST, LAST, "fault injections and heals");
+        Sample sample = new Sample(2 * FIRST, 2 * LAST, "events of faults");
         for (RecordedFault fault : historyIndex.faults().all()) {
             if (fault.activeBetween(from, to)) {
                 String name = "fault " + fault.describe();
-                String witness = fault.witness()
-                        .map(evidence -> "; witness: " + evidence)
-                        .orElse("; no witness");
-                String unhealed = fault.endTime().isPresent() ? "" : "; it is never healed";
-                String injected = name + " is injected" + witness + unhealed;
-                sample.add(Event.NEMESIS, fault.beginIndex(), fault.beginTime(), Kind.FAULT, injected);
+                String requested = name + " is requested"
+                        + (fault.witness().isPresent() ? "" : "; no effect is observed")
+                        + (fault.endTime().isPresent() ? "" : "; it is never healed");
+                sample.add(Event.NEMESIS, fault.beginIndex(), fault.beginTime(), Kind.FAULT, requested);
+                // The effect came about at an unknown time between the request and the witness.
+                fault.witness().ifPresent(witness -> sample.add(
+                        Event.NEMESIS,
+                        fault.witnessEvent().orElse(fault.beginIndex()),
+                        fault.witnessTime().orElse(fault.beginTime()),
+                        Kind.WITNESS,
+                        "fault " + fault.id() + " has taken effect: " + witness));
                 if (fault.endIndex().isPresent()) {
                     long event = fault.endIndex().getAsLong();
-                    sample.add(Event.NEMESIS, event, fault.endTime().getAsLong(), Kind.FAULT, name + " is healed");
+                    sample.add(Event.NEMESIS, event, fault.endTime().getAsLong(), Kind.HEAL, name + " is healed");
                 }
             }
         }

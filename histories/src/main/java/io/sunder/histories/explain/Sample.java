@@ -2,7 +2,6 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
-import io.sunder.histories.history.ClientRole;
 import io.sunder.histories.history.read.Event;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayDeque;
@@ -35,8 +34,8 @@ final class Sample {
     }
 
     /** Adds an entry for a client's event. {@code action} follows the name of the client. */
-    void add(ClientRole role, Event event, Kind kind, String action) {
-        add(event.process(), event.index(), event.time(), kind, role.named(event.process()) + " " + action);
+    void add(String client, Event event, Kind kind, String action) {
+        add(event.process(), event.index(), event.time(), kind, client + " " + action);
     }
 
     void add(long process, long event, long time, Kind kind, String text) {
@@ -63,7 +62,7 @@ final class Sample {
             String sources = processes.size() == 1 ? "one client" : processes.size() + " clients";
             String text = String.format(Locale.ROOT, "... %,d %s omitted", omitted, noun) + " (up to event "
                     + lastOmittedEvent + "; these and the following are from " + sources + ")";
-            all.add(new TimelineEntry(firstOmitted.event(), firstOmitted.time(), firstOmitted.kind(), text));
+            all.add(new TimelineEntry(firstOmitted.event(), firstOmitted.time(), Kind.OMITTED, text));
         }
         all.addAll(last);
         return all;

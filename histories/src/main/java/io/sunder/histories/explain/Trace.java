@@ -1,7 +1,7 @@
 package io.sunder.histories.explain;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
-import static io.sunder.histories.history.ClientRole.PRODUCER;
+import io.sunder.histories.history.ClientNames;
+import io.sunder.histories.check.index.HistoryIndex;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
@@ -30,6 +30,7 @@ final class Trace implements HistoryVisitor {
 
     private final Subject subject;
     private final ValueIds values;
+    private final ClientNames clients;
     private final PollTrace polls;
     private final List<TimelineEntry> stateChanges = new ArrayList<>();
     private final Sample sends = new Sample(MAX_SENDS, MAX_SENDS, "send events");
@@ -41,11 +42,12 @@ final class Trace implements HistoryVisitor {
     private long lastTime;
     private String lastState = "";
 
-    Trace(Subject subject, ValueIds values, Optional<PartitionFinalRead> finalRead) {
+    Trace(Subject subject, HistoryIndex history) {
         this.subject = subject;
-        this.values = values;
-        this.polls = new PollTrace(subject, this::describeValue, finalRead);
-        this.finalRead = finalRead;
+        this.values = history.values();
+        this.clients = history.clients();
+        this.finalRead = history.finalRead(subject.partition());
+        this.polls = new PollTrace(subject, this::describeValue, clients, finalRead);
         long[] offsets = subject.sortedOffsets();
         this.highestOffset = offsets.length == 0 ? Event.UNKNOWN_OFFSET : offsets[offsets.length - 1];
     }
@@ -88,7 +90,7 @@ final class Trace implements HistoryVisitor {
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
-                sends.add(PRODUCER, event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
+                sends.add(clients.producer(event.process()), event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
             }
         }
     }
@@ -98,7 +100,7 @@ final class Trace implements HistoryVisitor {
         lastTime = event.time();
         for (int note = 0; note < operation.notes(); note++) {
             boolean txn = operation.kind() == OperationKind.TXN;
-            sends.add(PRODUCER, event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
+            sends.add(clients.producer(event.process()), event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
         }
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
@@ -139,10 +141,10 @@ final class Trace implements HistoryVisitor {
             }
             String action = "received end offset " + end;
             if (end > highestOffset) {
-                endOffsets.add(CONSUMER, event, Kind.END_OFFSET, action);
+                endOffsets.add(clients.consumer(event.process()), event, Kind.END_OFFSET, action);
             } else {
                 shortEndOffsets.add(
-                        CONSUMER, event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
+                        clients.consumer(event.process()), event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
             }
         }
     }
@@ -165,7 +167,7 @@ final class Trace implements HistoryVisitor {
                 && all.reports().get(new PartitionName(subject.partitionName())) instanceof Leadership entry) {
             String state = describeState(entry);
             if (!state.equals(lastState) && stateChanges.size() < MAX_STATE_CHANGES) {
-                stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, "cluster: " + state));
+                stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, subject.partitionName() + " has " + state));
                 lastState = state;
             }
         }

@@ -180,7 +180,7 @@ public final class EntryText {
     }
 
     private static String producer(long id, int epoch) {
-        return id < 0 ? "" : "producer " + id + "/" + epoch;
+        return id < 0 ? "" : "producer id " + id + " in epoch " + epoch;
     }
 
     private static String field(String name, long value) {

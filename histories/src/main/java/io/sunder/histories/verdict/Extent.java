@@ -86,6 +86,7 @@ public record Extent(
 
     /**
      * Returns a one-line summary, for example {@code 64 acknowledged records of orders-0 are missing: offsets 0-63}.
+     * {@link Verdict#describe} also relates a loss to the total.
      *
      * @param kind the kind of the findings that contain this extent
      */
@@ -115,6 +116,13 @@ public record Extent(
                     number + records + (count == 1 ? " was read and is now missing" : " were read and are now missing");
         }
         return offsets.isEmpty() ? summary : summary + ": " + describeOffsets("offset");
+    }
+
+    /** Returns a text such as {@code 1 of the 518 lost records is missing from orders-0: offset 660}. */
+    String asPartOfLoss(long lost) {
+        return String.format(Locale.ROOT, "%,d of the %,d lost records", count, lost)
+                + (count == 1 ? " is" : " are") + " missing from " + partition
+                + (offsets.isEmpty() ? "" : ": " + describeOffsets("offset"));
     }
 
     static String describeResults(AnomalyKind kind, long count) {

@@ -219,6 +219,16 @@ public record Verdict(
         return provenance.filter(Provenance::simulated).isPresent();
     }
 
+    /**
+     * Describes an extent in one line. If it has only a part of the lost records, the line also has their total, so that
+     * the part is not taken for the whole loss.
+     */
+    public String describe(Findings found, Extent extent) {
+        long lost = guarantees.records().lost();
+        boolean partial = found.kind().isAcknowledgedLoss() && found.role() != Findings.Role.NORMAL && extent.count() < lost;
+        return partial ? extent.asPartOfLoss(lost) : extent.headline(found.kind());
+    }
+
     /** Returns the messages of {@link #unknown()}, in the same order. */
     public List<String> unknownMessages() {
         return unknown.stream().map(UnknownReason::message).toList();

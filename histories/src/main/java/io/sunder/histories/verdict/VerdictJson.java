@@ -74,7 +74,7 @@ public final class VerdictJson {
                                 topic,
                                 ContractOverrides.between(verdict.contract(), contract)
                                         .toJson()));
-        anomalies(node.putObject("anomalies"), verdict.findings());
+        anomalies(node.putObject("anomalies"), verdict);
         ClientSuspicion.of(verdict)
                 .ifPresent(suspicion -> strings(
                         node.putArray("client-may-be-at-fault"),
@@ -163,19 +163,19 @@ public final class VerdictJson {
         counts.forEach((name, count) -> node.put(name, count.longValue()));
     }
 
-    private static void anomalies(ObjectNode node, List<Findings> all) {
-        for (Findings findings : all) {
+    private static void anomalies(ObjectNode node, Verdict verdict) {
+        for (Findings findings : verdict.findings()) {
             String kind = findings.kind().json();
             String anomalyClass = findings.anomalyClass().json();
             if (node.get(kind) instanceof ObjectNode moreSevere) {
-                putFindings(moreSevere.putObject(anomalyClass), findings);
+                putFindings(moreSevere.putObject(anomalyClass), findings, verdict);
             } else {
-                putFindings(node.putObject(kind).put("class", anomalyClass), findings);
+                putFindings(node.putObject(kind).put("class", anomalyClass), findings, verdict);
             }
         }
     }
 
-    private static void putFindings(ObjectNode node, Findings findings) {
+    private static void putFindings(ObjectNode node, Findings findings, Verdict verdict) {
         node.put("count", findings.count());
         numbers(node.putObject(findings.kind().concernsNode() ? "by-node" : "by-key"), findings.byPartition());
         if (!findings.context().isEmpty()) {
@@ -185,13 +185,13 @@ public final class VerdictJson {
             node.put("not-shown", findings.omitted(findings.examples().size()));
         }
         findings.extents()
-                .forEach(extent -> extent(node.withArrayProperty("extents").addObject(), extent, findings.kind()));
+                .forEach(extent -> extent(node.withArrayProperty("extents").addObject(), extent, verdict.describe(findings, extent)));
         ArrayNode examples = node.putArray("examples");
         findings.examples().forEach(example -> example(examples.addObject(), example));
     }
 
-    private static void extent(ObjectNode node, Extent extent, AnomalyKind kind) {
-        node.put("key", extent.partition()).put("count", extent.count()).put("summary", extent.headline(kind));
+    private static void extent(ObjectNode node, Extent extent, String summary) {
+        node.put("key", extent.partition()).put("count", extent.count()).put("summary", summary);
         List<Extent.OffsetRange> offsets = extent.offsets();
         if (!offsets.isEmpty()) {
             node.put("first-offset", offsets.get(0).first());

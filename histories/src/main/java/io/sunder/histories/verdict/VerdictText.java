@@ -88,7 +88,7 @@ public final class VerdictText {
         verdict.application().ifPresent(application -> rendering.line("  " + application.describe()));
         verdict.application()
                 .ifPresent(application -> application.notes().forEach(note -> rendering.line("  " + note)));
-        rendering.findings(verdict.findings());
+        rendering.findings(verdict);
         verdict.riskySettings().forEach(setting -> rendering.line("Risky setting: " + setting.describe()));
         ClientSuspicion.of(verdict).ifPresent(suspicion -> rendering.line(suspicion.describe()));
         verdict.clients().ifPresent(rendering::clients);
@@ -139,7 +139,8 @@ public final class VerdictText {
                 + ", unclean-leader-election=" + contract.uncleanLeaderElection();
     }
 
-    private void findings(List<Findings> findings) {
+    private void findings(Verdict verdict) {
+        List<Findings> findings = verdict.findings();
         if (findings.isEmpty()) {
             line("  no anomalies");
             return;
@@ -152,7 +153,7 @@ public final class VerdictText {
             appendEscaped("  " + pad(found.kind().json(), KIND_WIDTH) + right(grouped(found.count())) + "  "
                     + paint(colour(found.anomalyClass()), found.anomalyClass().json()) + "  "
                     + found.kind().description());
-            extents(found);
+            extents(verdict, found);
             found.examples().stream()
                     .limit(examples)
                     .forEach(example -> example(example, found.anomalyClass() == AnomalyClass.VIOLATION));
@@ -163,11 +164,11 @@ public final class VerdictText {
         }
     }
 
-    private void extents(Findings found) {
+    private void extents(Verdict verdict, Findings found) {
         for (Extent extent :
                 found.extents().stream().limit(Math.max(MAX_GROUPS, examples)).toList()) {
             if (found.count() > 1 || !extent.causes().isEmpty()) {
-                appendEscaped("    " + paint(BOLD, extent.headline(found.kind())) + " ("
+                appendEscaped("    " + paint(BOLD, verdict.describe(found, extent)) + " ("
                         + extent.describeTimes(found.kind()) + ")");
             }
             AnomalyKind firstKind =

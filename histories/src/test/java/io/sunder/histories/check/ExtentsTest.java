@@ -49,12 +49,12 @@ class ExtentsTest {
                         "broker 1 truncated k-0 from 6 to 1 at 19.0 s, as follower in epoch 2"),
                 causes(extent));
         String explained = Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 2))
-                .toText();
+                .toText(true);
         assertTrue(
                 explained.contains("9.000 s  broker 3 truncated k-0 from 4 to 1") && explained.contains("offsets 1-3"),
                 explained);
         assertFalse(Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 0))
-                .toText()
+                .toText(true)
                 .contains("truncated"));
     }
 
@@ -179,7 +179,7 @@ class ExtentsTest {
         for (String text : List.of(
                 VerdictText.render(HistoryCheck.check(file()), false),
                 Explainer.explain(file(), new Explainer.Query.AtOffset("k-0", 0))
-                        .toText())) {
+                        .toText(true))) {
             assertTrue(text.contains("\\u001b[2J\\u000aVALID\\u009b"), text);
             assertTrue(text.chars().noneMatch(c -> c != '\n' && Character.isISOControl(c)), text);
         }

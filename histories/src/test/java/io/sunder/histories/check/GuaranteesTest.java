@@ -214,7 +214,7 @@ class GuaranteesTest {
     private String explain(String history, Optional<AnomalySelector> selector) {
         Query query = new Query.OfAnomaly(selector.map(one -> new FindingChoice.Named(one, 1)), Optional.empty());
         return Explainer.explain(HistoryText.write(directory, history), query, 0)
-                .toText();
+                .toText(true);
     }
 
     @Test

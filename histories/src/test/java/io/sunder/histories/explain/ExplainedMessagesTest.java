@@ -70,7 +70,7 @@ class ExplainedMessagesTest {
                         "CONTEXT 2>1 Fetch request: offset 2, leader epoch 0, last fetched epoch 0",
                         "EVIDENCE 1>2 Fetch response: no records, high watermark 2",
                         "EVIDENCE 1>client-0 Produce response: offset 0");
-        assertThat(explanation.toText()).contains("orders-0 offset 1: value 317", "... 200 more");
+        assertThat(explanation.toText(true)).contains("orders-0 offset 1: value 317", "... 200 more");
         assertThat(explanation.toJson()).contains("\"role\":\"evidence\"");
     }
 
@@ -89,7 +89,7 @@ class ExplainedMessagesTest {
     void showsAllPartitionsAroundARequestedMessage() {
         Explanation explanation = Explainer.explain(history, new Query.OfMessage(held.sequence(), Optional.empty()), 4);
 
-        assertThat(explanation.toText()).contains("other-0 offset 77");
+        assertThat(explanation.toText(true)).contains("other-0 offset 77");
         assertThatThrownBy(() -> Explainer.explain(history, new Query.OfMessage(9999, Optional.empty())))
                 .hasMessageContaining("there is no message 9999");
     }

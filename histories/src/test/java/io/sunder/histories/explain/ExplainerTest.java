@@ -74,16 +74,17 @@ class ExplainerTest {
 
         assertEquals(
                 List.of(
-                        "0 cluster: cluster: leader 1, epoch 0, ISR 1,2",
+                        "0 cluster: a has leader 1, epoch 0, ISR 1,2",
                         "3 invoked: producer 1 sends value 11",
                         "4 completed: producer 1 received the acknowledgement of value 11 at offset 1",
-                        "9 fault: fault f1 (kill 1) is injected; witness: gone",
-                        "11 cluster: cluster: leader 2, epoch 1, ISR 2",
+                        "9 fault: fault f1 (kill 1) is requested",
+                        "10 witness: fault f1 has taken effect: gone",
+                        "11 cluster: a has leader 2, epoch 1, ISR 2",
                         "12 invoked: producer 3 sends value 12",
                         "13 completed: producer 3 received the acknowledgement of value 12 at offset 1",
                         "15 read: consumer 2 read value 12 at offset 1",
                         "21 passed: consumer 4 skipped offset 1: it read offset 0 and then 2",
-                        "22 fault: fault f1 (kill 1) is healed",
+                        "22 heal: fault f1 (kill 1) is healed",
                         "24 final-read: the final read, by consumer 5, starts, and the log end offset is 3; it reaches 3, so it is"
                                 + " complete, and returns value 12",
                         "28 read: consumer 5 read value 12 at offset 1"),
@@ -100,8 +101,8 @@ class ExplainerTest {
 
         Explanation explanation = Explainer.explain(file, new Query.OfValue("10", Optional.empty()));
 
-        assertTrue(explanation.toText().contains("no anomalies for this record"), explanation.toText());
-        assertFalse(explanation.toText().contains("value 12"), explanation.toText());
+        assertTrue(explanation.toText(true).contains("no anomalies for this record"), explanation.toText(true));
+        assertFalse(explanation.toText(true).contains("value 12"), explanation.toText(true));
     }
 
     @Test
@@ -219,7 +220,7 @@ class ExplainerTest {
 
         assertEquals("sunder-explain/1", json.path("format").asString());
         assertEquals(29, json.path("events").asInt());
-        assertEquals(12, json.path("happened").size());
+        assertEquals(13, json.path("happened").size());
         assertEquals("lost-write", json.path("findings").path(0).path("kind").asString());
         assertEquals(11, json.path("findings").path(0).path("value").asInt());
     }

@@ -1,5 +1,7 @@
 package io.sunder.workloads.client;
 
+import org.apache.kafka.clients.CommonClientConfigs;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
@@ -125,7 +127,7 @@ public final class RecordedClients {
         // Any acks setting but "all" silently disables idempotence, so producers that differ in one differ in both.
         ProducerInfo info = new ProducerInfo(
                 recording.newProducer(), acks, acks.map(any -> EffectiveContract.isIdempotent(properties)));
-        return new ProducerSession(producer, recording, written, inFlight, attempts, info);
+        return new ProducerSession(producer, recordingOf(properties), written, inFlight, attempts, info);
     }
 
     /**
@@ -136,13 +138,14 @@ public final class RecordedClients {
      */
     public TransactionSession transactor(
             String transactionalId, MemberIdentity member, WorkloadRecords consumed, Optional<Mistake> mistake) {
+        String clientId = id("transactor");
         ClientPair pair = kafka.transactor(
-                ClientDefaults.transactional(bootstrapServers, id("transactor"), transactionalId, producerProperties),
+                ClientDefaults.transactional(bootstrapServers, clientId, transactionalId, producerProperties),
                 ClientDefaults.member(bootstrapServers, id("transactor"), member.properties(consumerProperties)));
         return new TransactionSession(
                 transactionalId,
                 pair.producer(),
-                new RecordedConsumer(pair.consumer(), recording, consumed),
+                new RecordedConsumer(pair.consumer(), recording.ofClient(clientId), consumed),
                 mistake,
                 recording);
     }
@@ -152,8 +155,7 @@ public final class RecordedClients {
         String clientId = id("aborter");
         return new AbortingProducer(
                 () -> kafka.producer(
-                        ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)),
-                recording);
+                        ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)), recording.ofClient(clientId));
     }
 
     /** Opens a transactional producer and a consumer for a new group, which neither of them joins. */
@@ -166,7 +168,7 @@ public final class RecordedClients {
         ClientPair pair = kafka.transactor(
                 ClientDefaults.transactional(bootstrapServers, clientId, transactionalId, producerProperties),
                 ClientDefaults.consumer(bootstrapServers, clientId, overrides, Optional.empty()));
-        return new OffsetSession(pair, transactionalId, group, recording);
+        return new OffsetSession(pair, transactionalId, group, recording.ofClient(clientId));
     }
 
     /** Returns the isolation level of the consumers. */
@@ -181,7 +183,7 @@ public final class RecordedClients {
     /** Opens the consumer for the final read. */
     public RecordedConsumer finalReader(WorkloadRecords read) {
         Map<String, Object> properties = ClientDefaults.finalReader(bootstrapServers, id("final"), consumerProperties);
-        return new RecordedConsumer(kafka.finalReader(properties), recording, read);
+        return new RecordedConsumer(kafka.finalReader(properties), recordingOf(properties), read);
     }
 
     /** Opens a consumer without a group. {@code role} is part of its client id, and {@code rack} its client.rack. */
@@ -202,18 +204,20 @@ public final class RecordedClients {
 
     /** Opens a consumer that can join the workload's share group. */
     public RecordedShareConsumer shareConsumer() {
-        return new RecordedShareConsumer(
-                kafka.shareConsumer(ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties)),
-                ClientDefaults.group(consumerProperties),
-                recording);
+        Map<String, Object> properties = ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties);
+        return new RecordedShareConsumer(kafka.shareConsumer(properties), ClientDefaults.group(consumerProperties), recordingOf(properties));
     }
 
     private RecordedConsumer recorded(Map<String, Object> properties, WorkloadRecords read) {
         return new RecordedConsumer(
-                kafka.consumer(properties), recording, read, ClientDefaults.apiTimeout(consumerProperties));
+                kafka.consumer(properties), recordingOf(properties), read, ClientDefaults.apiTimeout(consumerProperties));
+    }
+
+    private Recording recordingOf(Map<String, Object> properties) {
+        return recording.ofClient(String.valueOf(properties.get(CommonClientConfigs.CLIENT_ID_CONFIG)));
     }
 
     private String id(String role) {
-        return "sunder-" + role + "-" + nextClient.getAndIncrement();
+        return ClientNames.OWN_PREFIX + role + "-" + nextClient.getAndIncrement();
     }
 }

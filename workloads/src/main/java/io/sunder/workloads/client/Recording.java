@@ -29,13 +29,16 @@ public final class Recording {
 
     private final HistoryRecorder history;
     private final WorkloadRecords records;
-    private final AtomicInteger nextProcess = new AtomicInteger();
-    private final AtomicInteger nextProducer = new AtomicInteger();
-    private final Counter sends = new Counter();
-    private final Counter polls = new Counter();
-    private final ClientProgress progress = new ClientProgress();
+    private final AtomicInteger nextProcess;
+    private final AtomicInteger nextProducer;
+    private final Counter sends;
+    private final Counter polls;
+    private final ClientProgress progress;
     private final AtomicLongArray lastAcknowledged;
-    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final AtomicReference<Throwable> failure;
+
+    /** The client id of the processes that this instance creates. */
+    private final Optional<String> clientId;
 
     /** A snapshot of a workload's progress. */
     public record WorkloadStats(Totals send, Totals poll) {
@@ -81,10 +84,35 @@ public final class Recording {
     public Recording(HistoryRecorder history, WorkloadRecords records) {
         this.history = history;
         this.records = records;
+        this.nextProcess = new AtomicInteger();
+        this.nextProducer = new AtomicInteger();
+        this.sends = new Counter();
+        this.polls = new Counter();
+        this.progress = new ClientProgress();
+        this.failure = new AtomicReference<>();
+        this.clientId = Optional.empty();
         this.lastAcknowledged = new AtomicLongArray(records.count());
         for (int partition = 0; partition < records.count(); partition++) {
             lastAcknowledged.set(partition, HistoryRecorder.UNKNOWN_OFFSET);
         }
+    }
+
+    private Recording(Recording shared, String clientId) {
+        this.history = shared.history;
+        this.records = shared.records;
+        this.nextProcess = shared.nextProcess;
+        this.nextProducer = shared.nextProducer;
+        this.sends = shared.sends;
+        this.polls = shared.polls;
+        this.progress = shared.progress;
+        this.failure = shared.failure;
+        this.lastAcknowledged = shared.lastAcknowledged;
+        this.clientId = Optional.of(clientId);
+    }
+
+    /** Returns a view of this recording whose new processes belong to the client with this id. */
+    Recording ofClient(String id) {
+        return new Recording(this, id);
     }
 
     /** Returns the history, for events that are not counted. */
@@ -114,7 +142,9 @@ public final class Recording {
 
     /** Returns a new process number. */
     public int newProcess() {
-        return nextProcess.getAndIncrement();
+        int process = nextProcess.getAndIncrement();
+        clientId.ifPresent(id -> history.setClientId(process, id));
+        return process;
     }
 
     /** Returns a new producer number. */

@@ -95,6 +95,25 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void logsAloneAreReportedButNeverValid() throws IOException {
+        String quiet = file("server.log.2026-11-02-09", "[2026-11-02 09:10:00,000] INFO [Cache id=1] Nothing happened\n");
+        String follower = "[2026-11-02 10:00:23,000] INFO [Broker id=1] Follower pay-0 starts at leader epoch 1 from offset"
+                + " 240 with partition epoch 1 and high watermark 233.\n";
+        String cut = "[2026-11-02 10:00:24,000] INFO [UnifiedLog partition=pay-0, dir=/d] Truncating to offset 104\n";
+        Path page = folder.resolve("logs.html");
+
+        Ended harmless = sunder("report", quiet, file("server.log", follower), "-o", page.toString());
+        Ended lost = sunder("report", quiet, file("server.log", follower + cut), "-o", page.toString());
+
+        assertEquals(ExitCode.UNKNOWN, harmless.exitCode, harmless.err);
+        assertTrue(harmless.out.startsWith("UNKNOWN  the logs show no truncation"), harmless.out);
+        assertEquals(ExitCode.UNKNOWN, lost.exitCode, lost.err);
+        String answer = "roker 1 removed offsets 104-239 of pay-0; 129 were below its high watermark";
+        assertTrue(lost.out.startsWith("UNKNOWN  b" + answer) && lost.out.contains("2026-11-02-09"), lost.out);
+        assertTrue(Files.readString(page).contains("<h1>B" + answer));
+    }
+
+    @Test
     void aRunDirectoryResolvesToItsHistory() throws IOException {
         Files.writeString(folder.resolve("history.jsonl.zst"), VALID);
         Ended ended = sunder(new byte[0], "check", folder.toString());

@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.ProduceApi;
@@ -35,9 +36,9 @@ record DiagramFinding(
     private static final int MAX_MESSAGES = 30;
 
     /** Returns violations before other findings, and broken invariants, by time, before other anomalies. */
-    static List<DiagramFinding> all(List<Findings> findings) {
-        return findings.stream()
-                .flatMap(DiagramFinding::of)
+    static List<DiagramFinding> all(Verdict verdict) {
+        return verdict.findings().stream()
+                .flatMap(found -> of(verdict, found))
                 .sorted(Comparator.comparing(DiagramFinding::grade)
                         .reversed()
                         .thenComparingLong(finding -> finding.step < 0 ? Long.MAX_VALUE : finding.step))
@@ -45,9 +46,9 @@ record DiagramFinding(
                 .toList();
     }
 
-    private static Stream<DiagramFinding> of(Findings found) {
+    private static Stream<DiagramFinding> of(Verdict verdict, Findings found) {
         if (found.examples().stream().allMatch(example -> example.step().isEmpty())) {
-            return found.extents().stream().map(extent -> of(found, extent));
+            return found.extents().stream().map(extent -> of(verdict, found, extent));
         }
         return found.examples().stream()
                 .flatMap(example -> example.step().map(step -> of(found, example, step)).stream());
@@ -65,12 +66,12 @@ record DiagramFinding(
                 step.messages());
     }
 
-    private static DiagramFinding of(Findings found, Extent extent) {
+    private static DiagramFinding of(Verdict verdict, Findings found, Extent extent) {
         return new DiagramFinding(
                 found.kind().json(),
                 found.anomalyClass(),
                 extent.partition(),
-                extent.headline(found.kind()),
+                verdict.describe(found, extent),
                 extent.happenedNanos(found.kind()),
                 -1,
                 extent.offsets().isEmpty() ? -1 : extent.offsets().get(0).first(),

@@ -15,6 +15,8 @@ import java.util.Set;
  *
  * @param category the name of its colour in {@code run.css}
  * @param instant whether the fault is a single action, whose heal does nothing; if so, {@code to} equals {@code from}
+ * @param witnessedAt when the effect was observed, which came about between {@code from} and then; equals {@code from}
+ *     without a witness
  * @param problem why the injection or the heal failed; may be empty
  */
 record ReportFault(
@@ -27,6 +29,7 @@ record ReportFault(
         String witness,
         String problem,
         double from,
+        double witnessedAt,
         double to,
         String span) {
     /** The kinds that request one election. Their effect is the same as that of a lasting {@code shuffle-leaders}. */
@@ -54,6 +57,7 @@ record ReportFault(
                 fault.witness().orElse("no effect was measured"),
                 fault.problem().orElse(""),
                 ms(fromNanos),
+                ms(fault.witnessTime().orElse(fromNanos)),
                 ms(toNanos),
                 instant ? "at " + seconds(fromNanos) : seconds(fromNanos) + " to " + end);
     }

@@ -28,10 +28,10 @@ final class ReportRecords {
 
     private static final int MAX_ERROR_CHARS = 160;
 
-    /** One step of a record's trace: the process, the time in nanoseconds, and the offset. */
-    private record Step(long process, long time, long offset) {
-        List<Number> json() {
-            return List.of(process, ReportSeries.ms(time), offset);
+    /** One step of a record's trace: the name of the client, the time in nanoseconds, and the offset. */
+    private record Step(String client, long time, long offset) {
+        List<Object> json() {
+            return List.of(client, ReportSeries.ms(time), offset);
         }
     }
 
@@ -105,7 +105,7 @@ final class ReportRecords {
             operation.note(event.sendPartition(i), i, event.sendValue(i));
             Trace trace = byPartition.get(event.sendPartition(i)).get(event.sendValue(i));
             if (trace != null) {
-                trace.sent = new Step(event.process(), event.time(), Event.UNKNOWN_OFFSET);
+                trace.sent = new Step(index.clients().producer(event.process()), event.time(), Event.UNKNOWN_OFFSET);
             }
         }
     }
@@ -114,8 +114,7 @@ final class ReportRecords {
         for (int note = 0; note < operation.notes(); note++) {
             Trace trace = byPartition.get(operation.partition(note)).get(operation.mark(note));
             if (trace != null) {
-                trace.completed = new Step(
-                        event.process(), event.time(), offset(event, operation.partition(note), operation.mark(note)));
+                trace.completed = new Step("", event.time(), offset(event, operation.partition(note), operation.mark(note)));
                 trace.outcome = event.type().json() + (operation.kind() == OperationKind.TXN ? "-txn" : "");
                 trace.error = event.error()
                         .map(error -> error.substring(0, Math.min(MAX_ERROR_CHARS, error.length())))
@@ -126,7 +125,7 @@ final class ReportRecords {
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
                 Trace trace = byPartition.get(event.groupPartition(group)).get(event.recordValue(i));
                 if (trace != null) {
-                    trace.lastRead = new Step(event.process(), event.time(), event.recordOffset(i));
+                    trace.lastRead = new Step(index.clients().consumer(event.process()), event.time(), event.recordOffset(i));
                     trace.firstRead = trace.reads++ == 0 ? trace.lastRead : trace.firstRead;
                 }
             }
@@ -168,7 +167,7 @@ final class ReportRecords {
         return rows;
     }
 
-    private static List<Number> json(@Nullable Step step) {
+    private static List<Object> json(@Nullable Step step) {
         return step == null ? List.of() : step.json();
     }
 

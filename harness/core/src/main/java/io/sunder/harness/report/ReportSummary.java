@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import io.sunder.harness.cluster.evidence.BrokerLogs;
 import static io.sunder.harness.report.HtmlTemplates.counted;
 import static io.sunder.harness.report.ReportSeries.ms;
 
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
  * @param coverage which writes of the user's own clients were checked, and which were not
+ * @param removals the offsets that added server logs show to be lost
+ * @param onlyLogs whether there are server logs, and no history
  */
 record ReportSummary(
         String name,
@@ -40,14 +43,19 @@ record ReportSummary(
         List<CauseView> cause,
         List<String> facts,
         List<String> coverage,
-        List<MechanismView> mechanisms) {
+        List<MechanismView> mechanisms,
+        List<String> removals,
+        boolean onlyLogs) {
     /** The place of a broken invariant. The time is in milliseconds. */
     record CauseView(String kind, double at, String when) {}
 
     /** The violations that share a mechanism, and the bug of the shipped baseline that it matches. */
     record MechanismView(String violations, List<String> tickets, List<String> facts) {}
 
-    static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures) {
+    private static final int MAX_REMOVALS = 10;
+
+    static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, BrokerLogs logs) {
+        boolean onlyLogs = verdict.events() == 0 && logs.start().isPresent();
         List<String> steps = verdict.leading().stream()
                 .flatMap(found -> found.extents().stream().limit(1))
                 .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
@@ -70,7 +78,7 @@ record ReportSummary(
                         .orElse(verdict.history()),
                 HtmlTemplates.tone(
                         verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
-                sentence(verdict.guarantees().headline()),
+                sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
                 String.join(", ", verdict.claim().words()),
                 reasons,
                 cause,
@@ -80,7 +88,12 @@ record ReportSummary(
                                 Stream.of(sentence(clients.headline())),
                                 clients.limits().stream().map(limit -> "Not checked: " + limit)))
                         .toList(),
-                mechanisms(verdict, signatures));
+                mechanisms(verdict, signatures),
+                logs.removals().stream()
+                        .limit(MAX_REMOVALS)
+                        .map(removal -> sentence(removal.describe()) + ". That was " + removal.describeCircumstances())
+                        .toList(),
+                onlyLogs);
     }
 
     /** Capitalizes the first word, unless it is a name such as {@code orders-0}. */

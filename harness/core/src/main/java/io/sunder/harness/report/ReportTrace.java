@@ -50,7 +50,7 @@ final class ReportTrace {
                 .toList();
         return new ReportTrace(
                 new SequenceDiagram(
-                        DiagramFinding.all(verdict.findings()), faultNanos, partitions, SequenceDiagram.BUDGET),
+                        DiagramFinding.all(verdict), faultNanos, partitions, SequenceDiagram.BUDGET),
                 new FollowerFetching(partitions, endNanos));
     }
 

@@ -115,6 +115,7 @@ public final class RunReport {
         HistoryReader.read(history, index.partitionIds(), index.values(), series);
         trace = preparation.view(verdict, partitions, index, checked.trace());
         omissions.addAll(records.omissions());
+        logs.notes().forEach(note -> omissions.add(note + "."));
         if (partitions.size() < all.size()) {
             omissions.add("Leaders, offsets and lag are shown for " + partitions.size() + " of " + all.size()
                     + " partitions, those with anomalies first.");
@@ -190,7 +191,7 @@ public final class RunReport {
 
     private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
-        ReportSummary summary = ReportSummary.of(verdict, index, signatures);
+        ReportSummary summary = ReportSummary.of(verdict, index, signatures, logs);
         Contract checked = verdict.claim().applyTo(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()
@@ -201,7 +202,7 @@ public final class RunReport {
                 .map(topic -> Map.of(
                         "topic", topic.getKey(), "fields", topic.getValue().describe()));
         var headlineExtent = verdict.leading().stream()
-                .flatMap(found -> extents(found).stream())
+                .flatMap(found -> extents(verdict, found).stream())
                 .limit(1);
         var operations = verdict.operations().entrySet().stream()
                 .map(entry -> Map.of("f", entry.getKey(), "counts", entry.getValue()));
@@ -249,8 +250,8 @@ public final class RunReport {
                 run.isPresent() ? run.get().toRealPath().toString() : history.toString());
         model.put("subject", subject);
         model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
-        model.put("commands", commands());
-        model.put("files", files(history, directory));
+        model.put("commands", summary.onlyLogs() ? List.of() : commands());
+        model.put("files", summary.onlyLogs() ? List.of() : files(history, directory));
         model.put("trace", trace.read());
         model.put("data", data(outages));
         model.put("thinned", omissions);
@@ -274,7 +275,7 @@ public final class RunReport {
         var evidence = evidence()
                 .filter(found -> found.kind().guarantee() == result.guarantee())
                 .map(found -> Map.of(
-                        "found", found, "extents", extents(found), "open", found.anomalyClass() != AnomalyClass.NOTE));
+                        "found", found, "extents", extents(verdict, found), "open", found.anomalyClass() != AnomalyClass.NOTE));
         return Map.of(
                 "result",
                 result,
@@ -307,13 +308,13 @@ public final class RunReport {
             long last,
             List<?> causes) {}
 
-    private static List<ExtentView> extents(Findings found) {
+    private static List<ExtentView> extents(Verdict verdict, Findings found) {
         List<ExtentView> views = new ArrayList<>();
         for (Extent extent : found.extents()) {
             var ranges = extent.offsets();
             views.add(new ExtentView(
                     extent.partition(),
-                    extent.headline(found.kind()),
+                    verdict.describe(found, extent),
                     extent.describeTimes(found.kind()),
                     ms(extent.happenedNanos(found.kind())),
                     ms(extent.fromNanos()),
@@ -329,13 +330,13 @@ public final class RunReport {
 
     /** The findings of one kind for run.js. */
     record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
-        FindingsView(Findings found) {
-            this(found.kind().json(), found.anomalyClass().json(), found.kind().isLoss(), RunReport.extents(found));
+        FindingsView(Verdict verdict, Findings found) {
+            this(found.kind().json(), found.anomalyClass().json(), found.kind().isLoss(), RunReport.extents(verdict, found));
         }
     }
 
     private Stream<ExtentView> allExtents() {
-        return findings.stream().flatMap(found -> extents(found).stream());
+        return findings.stream().flatMap(found -> extents(verdict, found).stream());
     }
 
     private List<ReplicaTable> tables() throws IOException {
@@ -442,7 +443,7 @@ public final class RunReport {
         verdict.cause()
                 .flatMap(cause -> cause.example().step())
                 .ifPresent(step -> data.put("cause", ms(step.timeNanos())));
-        data.put("findings", findings.stream().map(FindingsView::new).toList());
+        data.put("findings", findings.stream().map(found -> new FindingsView(verdict, found)).toList());
         data.put("records", records.json());
         double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
         data.put("lines", ReportLogs.lines(run, logs, moments, omissions::add));

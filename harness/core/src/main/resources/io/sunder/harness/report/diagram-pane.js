@@ -22,7 +22,7 @@ class DiagramPane {
 
   describe(row, drawing) {
     if (row.type === 'change') return `Entry ${row.sequence} of the trace: a committed record of the metadata log.`;
-    if (row.type === 'fault') return `${row.fault.id}: ${row.fault.what}, ${row.fault.span}; ${row.fault.witness}.`;
+    if (row.type === 'fault') return `${row.fault.id}: ${row.fault.what}, ${row.fault.span}; ${row.fault.witnessed ? `in effect by ${seconds(row.fault.witnessedAt)}: ` : ''}${row.fault.witness}.`;
     if (row.type === 'repeat') return `Requests of ${drawing.name(row.from)} that repeated the previous one and returned nothing new.`;
     if (row.type !== 'arrow') return row.text ?? '';
     const pair = row.asked ? `, ${duration(Math.round((row.at - row.asked.at) * 10) / 10)} after its request` : '';

@@ -23,9 +23,10 @@ class DiagramRows {
       if (row.asked && row.releases < 0) row.asked.answer = row;
     }
     const marks = faults.flatMap(fault => [
-      {type: 'fault', at: fault.from, fault, text: `${fault.id}: ${fault.what}`},
+      {type: 'fault', at: fault.from, fault, text: `${fault.id} is requested: ${fault.what}`},
+      fault.witnessed && {type: 'fault', at: fault.witnessedAt, fault, text: `${fault.id} has taken effect: ${fault.witness}`},
       !fault.instant && fault.to < end && {type: 'fault', at: fault.to, fault, healed: true, text: `${fault.id} ends`},
-    ]).filter(Boolean).sort((a, b) => b.at - a.at);
+    ]).filter(Boolean).sort((a, b) => a.at - b.at).reverse();
     this.rows = [];
     for (const row of entries) {
       while (marks.at(-1)?.at < row.at) this.rows.push(marks.pop());

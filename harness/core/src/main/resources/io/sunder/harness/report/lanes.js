@@ -66,8 +66,9 @@ class Lanes {
   faults() {
     const items = report.data.faults.map(fault => ({fault, short: fault.what, from: fault.from, to: fault.instant ? undefined : fault.to}));
     this.pack('Faults', items, Infinity, (lane, item) => {
-      const {id, kind, what, span, witness, witnessed, category} = item.fault;
-      this.timeline.bar(lane, item, [what, kind], `${id}: ${what}, ${span}; ${witness}`, category, witnessed ? 'fault' : 'fault ineffective');
+      const {id, kind, what, span, witness, witnessed, witnessedAt, category} = item.fault;
+      const effect = witnessed ? `in effect by ${seconds(witnessedAt)}: ${witness}` : witness;
+      this.timeline.bar(lane, item, [what, kind], `${id}: ${what}, ${span}; ${effect}`, category, witnessed ? 'fault' : 'fault ineffective');
     });
     byId('legend').replaceChildren();
     for (const [category, label] of Object.entries(FAULT_CATEGORIES)) {

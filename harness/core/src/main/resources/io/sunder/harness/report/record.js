@@ -45,10 +45,10 @@ class RecordTrace {
   ownSteps({value, sent, completed, firstRead, lastRead, outcome, error, reads}) {
     const where = step => step.offset < 0 ? '' : ' at offset ' + step.offset;
     return [
-      sent && [sent.at, `producer ${sent.process} sends value ${value}`],
+      sent && [sent.at, `${sent.client} sends value ${value}`],
       completed && [completed.at, OUTCOMES[outcome] + where(completed) + (error && ': ' + error)],
-      firstRead && [firstRead.at, `consumer ${firstRead.process} reads it${where(firstRead)}`],
-      lastRead && [lastRead.at, `consumer ${lastRead.process} reads it${where(lastRead)}, the last of ${reads} reads`],
+      firstRead && [firstRead.at, `${firstRead.client} reads it${where(firstRead)}`],
+      lastRead && [lastRead.at, `${lastRead.client} reads it${where(lastRead)}, the last of ${reads} reads`],
     ].filter(Boolean).map(step => [...step, 'strong']);
   }
 
@@ -57,7 +57,7 @@ class RecordTrace {
     return report.data.records.filter(other => other !== record && other.key === record.key && other.offset === record.offset && other.offset >= 0)
       .flatMap(({value, offset, outcome, completed, firstRead}) => [
         outcome.startsWith('ok') && [completed.at, `another record, value ${value}, is acknowledged at offset ${offset}`],
-        firstRead && [firstRead.at, `consumer ${firstRead.process} reads another record, value ${value}, at offset ${firstRead.offset}`],
+        firstRead && [firstRead.at, `${firstRead.client} reads another record, value ${value}, at offset ${firstRead.offset}`],
       ]).filter(Boolean);
   }
 
@@ -65,7 +65,10 @@ class RecordTrace {
   clusterSteps(key, from, to) {
     const states = report.data.partitions.find(partition => partition.key === key)?.states ?? [];
     return [
-      ...report.data.faults.filter(fault => fault.from <= to && fault.to >= from).map(fault => [fault.from, `fault ${fault.id}: ${fault.what}, ${fault.span}`]),
+      ...report.data.faults.filter(fault => fault.from <= to && fault.to >= from).flatMap(fault => [
+        [fault.from, `fault ${fault.id} is requested: ${fault.what}, ${fault.span}`],
+        fault.witnessed && [fault.witnessedAt, `fault ${fault.id} has taken effect`],
+      ]).filter(Boolean),
       ...states.filter((state, i) => state[0] <= to && !(states[i + 1]?.[0] <= from)).map(state => [state[0], describeState(state)]),
     ].map(step => [...step, 'faint']);
   }

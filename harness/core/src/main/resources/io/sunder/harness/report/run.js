@@ -5,7 +5,7 @@ async function load() {
   const text = atob(byId('data').textContent);
   const bytes = new Uint8Array(text.length).map((_, i) => text.charCodeAt(i));
   const data = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('gzip'))).json();
-  const step = ([process, at, offset]) => at === undefined ? null : {process, at, offset};
+  const step = ([client, at, offset]) => at === undefined ? null : {client, at, offset};
   data.records = data.records.map(([key, value, numbers, outcome, error, reads, ...steps]) => {
     const [sent, completed, firstRead, lastRead] = steps.map(step);
     const findings = numbers.map(number => data.findings[number]);

@@ -1,5 +1,7 @@
 package io.sunder.harness.report;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -70,12 +72,81 @@ class BrokerLogsTest {
     }
 
     @Test
-    void aFileWithoutAKnownLineIsAnError() throws IOException {
+    void aFileWithoutAKnownLineIsNotedUnlessNoFileHasOne() throws IOException {
         Path known = file("a.log", DEPOSED);
         for (String text : List.of("", "hello\n", "[2025-10-16 11:00:00,000] WARN [Cache id=3] The cache is full\n")) {
             Path other = file("other.log", text);
-            assertThatThrownBy(() -> read(known, other)).hasMessageContainingAll("other.log", "has no known line");
+            assertThat(read(known, other).notes()).singleElement().asString().contains("other.log");
+            assertThatThrownBy(() -> read(other)).hasMessageContainingAll("other.log", "has no known line");
         }
+    }
+
+    private List<String> removals(String... texts) throws IOException {
+        Path[] files = new Path[texts.length];
+        for (int i = 0; i < texts.length; i++) {
+            files[i] = file("broker-" + i + ".log", texts[i]);
+        }
+        return read(files).removals().stream()
+                .map(removal -> removal.describe() + "; " + removal.describeCircumstances())
+                .toList();
+    }
+
+    @Test
+    void aTruncationHasItsOffsetsAndItsElection() throws IOException {
+        assertThat(removals(DEPOSED, ELECTED))
+                .containsExactly("broker 0 removed offsets 20-24 of stock-0; none is known to have been below its high"
+                        + " watermark; at 2025-10-16T09:00:09.500Z, after broker 1001 had become leader in epoch 5, with"
+                        + " log end offset 20");
+        assertThat(removals(DEPOSED.replace("to offset 20", "to offset 12")))
+                .singleElement()
+                .asString()
+                .contains("offsets 12-24 of stock-0; 8 were below its high watermark", "the logs lack the election");
+    }
+
+    @Test
+    void theWarningInTheServerLogSufficesForTheHighWatermark() throws IOException {
+        String prefix = "[2025-10-16 11:00:09,500] %s [UnifiedLog partition=stock-0, dir=/data] Truncating ";
+        assertThat(removals(prefix.formatted("WARN") + "stock-0 to offset 12 below high watermark 20\n"
+                        + prefix.formatted("INFO") + "to offset 12\n"))
+                .singleElement()
+                .asString()
+                .startsWith("broker 0 removed the offsets from 12 on of stock-0; 8 were below its high watermark");
+    }
+
+    @Test
+    void aLeaderWithoutTheCommittedRecordsNeedsNoTruncation() throws IOException {
+        String lost = DEPOSED.substring(0, DEPOSED.indexOf("java.io"));
+        assertThat(removals(lost, ELECTED)).isEmpty();
+        assertThat(removals(lost, ELECTED.replace("offset 20", "offset 0").replace("watermark 20", "watermark 0")))
+                .singleElement()
+                .asString()
+                .startsWith("broker 1001 became leader of stock-0 without offsets 0-19, which had been below");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'@timestamp':'2025-10-16T09:00:09.500Z','log.level':'INFO','message':'%s'}",
+                "kafka-1 | {'@timestamp':'2025-10-16T11:00:09.500+0200','level':'INFO','message':'%s'}",
+                "{'instant':{'epochSecond':1760605209,'nanoOfSecond':500000000},'level':'INFO','message':'%s'}",
+                "{'timeMillis':1760605209500,'level':'INFO','message':'%s'}",
+                "{'timestamp':1760605209.5,'level':6,'short_message':'%s'}",
+                "{'log':'[2025-10-16 11:00:09,500] INFO %s\\n','stream':'stdout','time':'2025-10-16T09:00:09.6Z'}"
+            })
+    void jsonLayoutsAreRead(String layout) throws IOException {
+        String line = layout.replace('\'', '"').formatted("[UnifiedLog partition=stock-0, dir=/d] Truncating to offset 7");
+
+        assertThat(BrokerLogs.isLog(HistorySource.of(file("a.log", line)))).isTrue();
+        assertThat(removals("{\"broken\n" + line))
+                .singleElement()
+                .asString()
+                .contains("from 7 on of stock-0", "at 2025-10-16T09:00:09.500Z");
+    }
+
+    @Test
+    void aHistoryIsNoLog() throws IOException {
+        String row = "{\"index\":0,\"time\":5,\"process\":1,\"type\":\"fail\",\"error\":\"at 2025-10-16 11:00:09 the disk failed\"}";
+        assertThat(BrokerLogs.isLog(HistorySource.of(file("a.jsonl", row)))).isFalse();
     }
 
     @Test

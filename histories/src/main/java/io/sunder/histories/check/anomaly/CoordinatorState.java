@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
@@ -109,7 +108,7 @@ final class CoordinatorState {
                 () -> found.evidence(
                         record.offset(),
                         partition.records().at(record.offset()),
-                        CONSUMER.named(record.process()) + " of the share group received offset " + record.offset()
+                        partition.clients().consumer(record.process()) + " of the share group received offset " + record.offset()
                                 + " of " + partition.name() + " (" + partition.at(record.event())
                                 + "), although a member had acknowledged it ("
                                 + partition.at(record.acknowledged()) + ")",

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -66,7 +65,7 @@ public final class EndOffsetOrder {
                 () -> found.evidence(
                                 response.endOffset(),
                                 Records.NONE,
-                                CONSUMER.named(response.process()) + " received end offset " + previous.endOffset()
+                                partition.clients().consumer(response.process()) + " received end offset " + previous.endOffset()
                                         + " of "
                                         + partition.name() + " (" + partition.at(previous.event())
                                         + ") and later the smaller end offset " + response.endOffset() + " ("
@@ -92,7 +91,7 @@ public final class EndOffsetOrder {
 
     private AnomalyEvidence evidence(EndOffsets.Response response, Commitment commitment) {
         int row = committedRow(partition, commitment, response.endOffset());
-        String text = CONSUMER.named(response.process()) + " received end offset " + response.endOffset() + " of "
+        String text = partition.clients().consumer(response.process()) + " received end offset " + response.endOffset() + " of "
                 + partition.name() + " (" + partition.at(response.event()) + "; the end offset is exclusive), although "
                 + describe(partition, commitment, row) + " before the request";
         return found.evidence(

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.PartitionIndex.EpochStart;
@@ -40,7 +39,7 @@ public final class EpochOrder {
                 ? Ruling.FORBIDDEN
                 : losses.ofRecordAt(before.offset()).or(() -> losses.ofRecordAt(start.offset()));
         if (!ruling.isPermitted()) {
-            String text = CONSUMER.named(start.process()) + " read " + describe(partition, before) + " and then "
+            String text = partition.clients().consumer(start.process()) + " read " + describe(partition, before) + " and then "
                     + describe(partition, start);
             found.add(
                     AnomalyKind.EPOCH_REGRESSION,

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -368,7 +367,7 @@ public final class GroupOrder {
                     () -> found.evidence(
                             records.offset(row),
                             row,
-                            CONSUMER.named(ahead.process()) + " committed offset " + ahead.committed() + " of "
+                            partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed() + " of "
                                     + partition.name() + " (" + partition.at(ahead.event())
                                     + "), although it had received no records from offset "
                                     + ahead.from() + " on; value " + partition.value(row) + " at offset "
@@ -379,6 +378,6 @@ public final class GroupOrder {
     }
 
     private String describeMember(Move move) {
-        return CONSUMER.named(move.process()) + " of " + progress.group().describe();
+        return partition.clients().consumer(move.process()) + " of " + progress.group().describe();
     }
 }

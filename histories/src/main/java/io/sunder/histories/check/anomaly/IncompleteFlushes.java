@@ -20,7 +20,7 @@ public final class IncompleteFlushes {
         for (Overtaken send : partition.history().flushes().overtaken(partition.number())) {
             int row = send.row();
             Flush flush = send.flush();
-            String text = "a flush of producer instance " + flush.producer() + " returned ("
+            String text = "a flush of " + partition.clients().producerInstance(flush.producer()) + " returned ("
                     + partition.at(flush.completed())
                     + "), although its earlier send of value " + partition.value(row) + " to " + partition.name() + " ("
                     + partition.at(records.invoked(row)) + ") had not completed";

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -231,7 +230,7 @@ public final class LostWrites {
     }
 
     static String notFound(PartitionCheck partition, PartitionFinalRead read) {
-        return ", but the final read of " + CONSUMER.named(read.process())
+        return ", but the final read of " + partition.clients().consumer(read.process())
                 + " did not find it in the log, which ended at " + read.targetOffset() + " ("
                 + partition.at(read.responseEvent()) + ")";
     }

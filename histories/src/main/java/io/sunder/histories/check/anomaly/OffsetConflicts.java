@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -275,7 +274,7 @@ public final class OffsetConflicts {
     private AnomalyEvidence evidence(PartitionIndex.ReadTwice twice) {
         long first = records.firstRead(twice.row());
         String text = "value " + partition.value(twice.row()) + " of " + partition.name() + " was delivered to "
-                + CONSUMER.named(twice.process()) + " twice (first " + partition.at(first) + ", then "
+                + partition.clients().consumer(twice.process()) + " twice (first " + partition.at(first) + ", then "
                 + partition.at(twice.event())
                 + "); the history has no offsets";
         return found.evidence(Event.UNKNOWN_OFFSET, twice.row(), text, first, twice.event());

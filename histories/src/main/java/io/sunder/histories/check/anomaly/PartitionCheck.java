@@ -1,6 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
@@ -470,10 +470,15 @@ public final class PartitionCheck {
         return scope.history().times().describe(event);
     }
 
+    /** Returns the names of the clients. */
+    public ClientNames clients() {
+        return history().clients();
+    }
+
     /** Describes how a reader skipped the offsets of a gap. */
     String describeGap(int gap) {
         Gaps gaps = index().gaps();
-        String reader = CONSUMER.named(gaps.process(gap));
+        String reader = clients().consumer(gaps.process(gap));
         return switch (gaps.kind(gap)) {
             case WITHIN_POLL ->
                 reader + " read offset " + gaps.from(gap) + " and then " + gaps.to(gap) + " within one poll ("

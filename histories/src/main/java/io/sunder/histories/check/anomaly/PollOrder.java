@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -186,7 +185,7 @@ public final class PollOrder {
                                 partition.evidence().survived(row) && records.firstRead(row) <= read.lastEvent())) {
             return; // only markers or aborted records beyond it were truncated
         }
-        String text = CONSUMER.named(read.process())
+        String text = partition.clients().consumer(read.process())
                 + (read.inherited() ? " resumed after its group had read offset " : " read offset ") + read.lastOffset()
                 + " of " + partition.name()
                 + " (" + partition.at(read.lastEvent()) + ") and then found the log truncated"
@@ -216,7 +215,7 @@ public final class PollOrder {
 
     private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
         String text =
-                CONSUMER.named(step.process()) + " read offset " + step.previousOffset() + " of " + partition.name()
+                partition.clients().consumer(step.process()) + " read offset " + step.previousOffset() + " of " + partition.name()
                         + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
         return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event())
                 .upTo(step.previousOffset());

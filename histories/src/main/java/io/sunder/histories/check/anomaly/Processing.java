@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -205,8 +204,8 @@ public final class Processing {
                                 + partition.records().offset(row) + " of " + partition.name()
                                 + " was consumed by two committed transactions of "
                                 + progress.group().describe() + ", of "
-                                + PRODUCER.named(transactions.process(one.transaction()))
-                                + " and of " + PRODUCER.named(transactions.process(other.transaction())) + " ("
+                                + history.clients().producer(transactions.process(one.transaction()))
+                                + " and of " + history.clients().producer(transactions.process(other.transaction())) + " ("
                                 + partition.at(first)
                                 + " and " + partition.at(second) + ")",
                         first,

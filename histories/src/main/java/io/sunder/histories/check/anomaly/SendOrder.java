@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
@@ -111,7 +110,7 @@ public final class SendOrder {
                     acrossProcesses(row);
                 } else if (records.offset(row) < records.offset(before)
                         && records.invoked(before) != records.invoked(row)) {
-                    String subject = PRODUCER.named(records.process(row)) + " had ";
+                    String subject = partition.clients().producer(records.process(row)) + " had ";
                     reordered(AnomalyKind.NONMONOTONIC_SEND, before, row, subject, offsetReuse(before, row));
                 }
             }
@@ -300,14 +299,14 @@ public final class SendOrder {
                                 + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
                                 + ", which "
                                 + operation(row) + " sent, lies value " + partition.value(between) + " of "
-                                + PRODUCER.named(records.process(between)) + " at offset " + records.offset(between),
+                                + partition.clients().producer(records.process(between)) + " at offset " + records.offset(between),
                         records.invoked(row),
                         records.completed(row),
                         records.invoked(between)));
     }
 
     private String operation(int row) {
-        return (records.inTransaction(row) ? "the transaction of " : "") + PRODUCER.named(records.process(row)) + " ("
+        return (records.inTransaction(row) ? "the transaction of " : "") + partition.clients().producer(records.process(row)) + " ("
                 + partition.at(records.invoked(row)) + ")";
     }
 
@@ -338,7 +337,7 @@ public final class SendOrder {
                 () -> found.evidence(
                         records.offset(row),
                         row,
-                        "producer instance " + producer + " sent value " + partition.value(before) + " ("
+                        partition.clients().producerInstance(producer) + " sent value " + partition.value(before) + " ("
                                 + partition.at(records.invoked(before)) + ") and then value " + partition.value(row)
                                 + " ("
                                 + partition.at(records.invoked(row)) + ") to " + partition.name()

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.progress.ProgressTracker;
@@ -51,6 +52,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     private final Map<String, PartitionIndex> byName = new HashMap<>();
     private final EventTimes times = new EventTimes();
+    private final ClientNames clients = new ClientNames();
     private final ClusterTimeline cluster = new ClusterTimeline();
     private final Faults faults = cluster.faults();
 
@@ -63,10 +65,10 @@ public final class HistoryIndex implements HistoryVisitor {
     private final ExternalLogs externalLogs = new ExternalLogs();
     private final Groups groups = new Groups(this::partition, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
-    private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times);
+    private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times, clients);
     private final ReadIndexer reads =
             new ReadIndexer(this::partition, partitionIds, transactions, groups, finalReads, readDelays);
-    private final ProgressTracker progress = new ProgressTracker(partitionIds);
+    private final ProgressTracker progress = new ProgressTracker(partitionIds, clients);
     private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
@@ -142,6 +144,7 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void invoked(Event event, OpenOperation operation) {
         times.add(event.index(), event.time());
+        clients.invoked(event);
         if (event.kind().sends()) {
             sends.invoked(event, operation);
             sendSlots.invoked(event);
@@ -252,6 +255,11 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the index of the named partition, if the history has one. */
     public Optional<PartitionIndex> partition(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /** Returns the names of the clients. */
+    public ClientNames clients() {
+        return clients;
     }
 
     /** Returns the summary of reading the file. */

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.index;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.OperationKind;
@@ -25,6 +25,7 @@ final class ReadDelays {
     private final IntFunction<PartitionIndex> partitions;
     private final Groups groups;
     private final EventTimes times;
+    private final ClientNames clients;
     private final Long2ObjectOpenHashMap<Consumer> byProcess = new Long2ObjectOpenHashMap<>();
     private final Map<ObservedGroup, Consumer> byGroup = new HashMap<>();
     private List<HarnessPause> pauses = List.of();
@@ -73,7 +74,8 @@ final class ReadDelays {
         }
     }
 
-    ReadDelays(IntFunction<PartitionIndex> partitions, Groups groups, EventTimes times) {
+    ReadDelays(IntFunction<PartitionIndex> partitions, Groups groups, EventTimes times, ClientNames clients) {
+        this.clients = clients;
         this.partitions = partitions;
         this.groups = groups;
         this.times = times;
@@ -88,7 +90,7 @@ final class ReadDelays {
         }
         Consumer consumer = byProcess.get(process);
         if (consumer == null) {
-            consumer = new Consumer(new ReadDelay.Waiter(() -> CONSUMER.named(process), Optional.empty()));
+            consumer = new Consumer(new ReadDelay.Waiter(() -> clients.consumer(process), Optional.empty()));
             byProcess.put(process, consumer);
         }
         return consumer;

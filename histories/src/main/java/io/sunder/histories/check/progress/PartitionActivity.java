@@ -1,6 +1,6 @@
 package io.sunder.histories.check.progress;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 /** The sends to one partition, and what is known about the records that it can deliver. */
 final class PartitionActivity {
     private final QuietPeriod period;
+    private final ClientNames clients;
     private final int id;
     private final String name;
     private final Service acknowledgements;
@@ -38,7 +39,8 @@ final class PartitionActivity {
     private long availableOffset = Event.UNKNOWN_OFFSET;
     private long availableEvent = -1;
 
-    PartitionActivity(QuietPeriod period, int id, String name) {
+    PartitionActivity(QuietPeriod period, ClientNames clients, int id, String name) {
+        this.clients = clients;
         this.period = period;
         this.id = id;
         this.name = name;
@@ -144,11 +146,11 @@ final class PartitionActivity {
         Optional<StalledService> all = stall(sends, () -> name + " acknowledged no send", allPartitions, allPartitions);
         List<StalledService> stalls = new ArrayList<>();
         byProducer.forEach((producer, attempts) -> stall(
-                        attempts, () -> failing("producer instance " + producer), acknowledgements, allPartitions)
+                        attempts, () -> failing(clients.producerInstance(producer)), acknowledgements, allPartitions)
                 .filter(stall -> attempts.lastEvent() > newestProducerEvent)
                 .ifPresent(stalls::add));
         byProcess.forEach((process, attempts) -> stall(
-                        attempts, () -> failing(PRODUCER.named(process)), acknowledgements, allPartitions)
+                        attempts, () -> failing(clients.producer(process)), acknowledgements, allPartitions)
                 .ifPresent(stalls::add));
         return all.isEmpty() || stalls.stream().anyMatch(StalledService::isViolation) ? stalls : List.of(all.get());
     }

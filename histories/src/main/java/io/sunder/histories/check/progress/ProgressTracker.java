@@ -1,5 +1,6 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.event.FaultEvent;
@@ -30,8 +31,9 @@ public final class ProgressTracker implements HistoryVisitor {
     private final QuietPeriod period = new QuietPeriod();
     private final Service acknowledgements = new Service(period);
     private final List<PartitionActivity> partitions = new ArrayList<>();
-    private final TransactionProgress transactions = new TransactionProgress(period);
-    private final ReadProgress reads = new ReadProgress(period, this::partition);
+    private final ClientNames clients;
+    private final TransactionProgress transactions;
+    private final ReadProgress reads;
     private final RequestProgress requests;
     private final StableOffsetProgress stableOffsets = new StableOffsetProgress(period);
 
@@ -54,7 +56,10 @@ public final class ProgressTracker implements HistoryVisitor {
     private long lastStartFaultEvent = -1;
 
     /** Creates a tracker for a history whose partitions have the given ids. */
-    public ProgressTracker(PartitionIds partitionIds) {
+    public ProgressTracker(PartitionIds partitionIds, ClientNames clients) {
+        this.clients = clients;
+        this.transactions = new TransactionProgress(period, clients);
+        this.reads = new ReadProgress(period, clients, this::partition);
         this.partitionIds = partitionIds;
         this.requests = new RequestProgress(period, partitionIds);
     }
@@ -180,7 +185,7 @@ public final class ProgressTracker implements HistoryVisitor {
 
     private PartitionActivity partition(int id) {
         while (partitions.size() <= id) {
-            partitions.add(new PartitionActivity(period, partitions.size(), partitionIds.name(partitions.size())));
+            partitions.add(new PartitionActivity(period, clients, partitions.size(), partitionIds.name(partitions.size())));
         }
         return partitions.get(id);
     }

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.progress;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
@@ -30,6 +30,7 @@ final class ReadProgress {
     private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final QuietPeriod period;
+    private final ClientNames clients;
     private final IntFunction<PartitionActivity> partitions;
     private final Service deliveries;
     private final Long2ObjectLinkedOpenHashMap<Reader> readers = new Long2ObjectLinkedOpenHashMap<>();
@@ -53,7 +54,8 @@ final class ReadProgress {
         }
     }
 
-    ReadProgress(QuietPeriod period, IntFunction<PartitionActivity> partitions) {
+    ReadProgress(QuietPeriod period, ClientNames clients, IntFunction<PartitionActivity> partitions) {
+        this.clients = clients;
         this.period = period;
         this.partitions = partitions;
         this.deliveries = new Service(period);
@@ -176,7 +178,7 @@ final class ReadProgress {
         if (position == null) {
             position = reader.group
                     .map(name -> groupPosition(name, partition))
-                    .orElseGet(() -> new ReadPosition(CONSUMER.named(process), partitions.apply(partition), period));
+                    .orElseGet(() -> new ReadPosition(clients.consumer(process), partitions.apply(partition), period));
             reader.positions.put(partition, position);
         }
         return position;

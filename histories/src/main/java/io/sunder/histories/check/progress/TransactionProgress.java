@@ -1,6 +1,6 @@
 package io.sunder.histories.check.progress;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
+import io.sunder.histories.history.ClientNames;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** Tracks whether each transactional id commits. A process that names no id stands for one of its own. */
 final class TransactionProgress {
     private final QuietPeriod period;
+    private final ClientNames clients;
     private final Long2ObjectOpenHashMap<Transactor> byProcess = new Long2ObjectOpenHashMap<>();
     private final Map<String, Transactor> byName = new LinkedHashMap<>();
 
@@ -46,7 +47,8 @@ final class TransactionProgress {
         }
     }
 
-    TransactionProgress(QuietPeriod period) {
+    TransactionProgress(QuietPeriod period, ClientNames clients) {
+        this.clients = clients;
         this.period = period;
         this.all = new Transactor("no transaction committed", true, period);
     }
@@ -83,7 +85,7 @@ final class TransactionProgress {
     private void failed(Event event, OpenOperation operation) {
         all.failed(event, operation);
         Transactor transactor =
-                byProcess.computeIfAbsent(event.process(), process -> transactor(PRODUCER.named(process), false));
+                byProcess.computeIfAbsent(event.process(), process -> transactor(clients.producer(process), false));
         transactor.failed(event, operation);
         if (event.type() == EventType.INFO) {
             terminated(event.process());
@@ -94,7 +96,7 @@ final class TransactionProgress {
     void terminated(long process) {
         Transactor transactor = byProcess.remove(process);
         if (transactor != null && !transactor.named) {
-            byName.remove(PRODUCER.named(process));
+            byName.remove(clients.producer(process));
         }
     }
 

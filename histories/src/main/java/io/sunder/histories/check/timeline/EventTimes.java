@@ -11,11 +11,18 @@ import java.math.RoundingMode;
  */
 public final class EventTimes {
     private static final int EXACT_EVENTS = 4096;
+    private static final int MAX_MILLISECONDS = 1 << 20;
+    private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int STEP = 64;
     private static final long MAX_SAMPLE_INTERVAL_NANOS = 20_000_000;
 
     private final LongArrayList indexes = new LongArrayList();
     private final LongArrayList times = new LongArrayList();
+
+    /** Each millisecond in which an event happened, and its first event, so that texts have the times of the history. */
+    private final LongArrayList milliseconds = new LongArrayList();
+
+    private final LongArrayList firstOfMillisecond = new LongArrayList();
     private long events;
     private long lastTime;
 
@@ -25,6 +32,12 @@ public final class EventTimes {
                 || time - times.getLong(times.size() - 1) > MAX_SAMPLE_INTERVAL_NANOS) {
             indexes.add(index);
             times.add(time);
+        }
+        long millisecond = (time + NANOS_PER_MILLI / 2) / NANOS_PER_MILLI;
+        int count = milliseconds.size();
+        if (count == 0 || (count < MAX_MILLISECONDS && milliseconds.getLong(count - 1) != millisecond)) {
+            milliseconds.add(millisecond);
+            firstOfMillisecond.add(index);
         }
         events++;
         lastTime = time;
@@ -40,7 +53,7 @@ public final class EventTimes {
         if (indexes.isEmpty()) {
             return 0;
         }
-        int found = floor(index);
+        int found = floor(indexes, index);
         if (found < 0) {
             return times.getLong(0);
         }
@@ -55,12 +68,12 @@ public final class EventTimes {
 
     /** Returns a lower bound of the time of an event, in nanoseconds since start. */
     public long earliestNanos(long index) {
-        return indexes.isEmpty() ? 0 : times.getLong(Math.max(0, floor(index)));
+        return indexes.isEmpty() ? 0 : times.getLong(Math.max(0, floor(indexes, index)));
     }
 
     /** Returns an upper bound of the time of an event, in nanoseconds since start. */
     public long latestNanos(long index) {
-        int found = floor(index);
+        int found = floor(indexes, index);
         if (found < 0 || indexes.getLong(found) == index) {
             return earliestNanos(index);
         }
@@ -74,7 +87,7 @@ public final class EventTimes {
     }
 
     /** Returns the position of the last sample at or before an event index, or -1 if there is none. */
-    private int floor(long index) {
+    private static int floor(LongArrayList indexes, long index) {
         int low = 0;
         int high = indexes.size() - 1;
         while (low <= high) {
@@ -93,8 +106,12 @@ public final class EventTimes {
         return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP).toPlainString() + " s";
     }
 
-    /** Describes an event, for example {@code event 40 at 3.204 s}. */
+    /** Describes an event, for example {@code event 40 at 3.204 s}. Late in a long history, it is {@code at about}. */
     public String describe(long event) {
-        return "event " + event + " at " + seconds(time(event));
+        int found = floor(firstOfMillisecond, event);
+        if (found < 0 || found == MAX_MILLISECONDS - 1) {
+            return "event " + event + (found < 0 ? " at " : " at about ") + seconds(time(event));
+        }
+        return "event " + event + " at " + seconds(milliseconds.getLong(found) * NANOS_PER_MILLI);
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-import static io.sunder.histories.history.ClientRole.CONSUMER;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;
@@ -201,7 +200,7 @@ public final class DirtyReads {
                     check.precommitted(
                             row,
                             transactions.completed(reader),
-                            "the transaction of " + CONSUMER.named(transactions.process(reader)));
+                            "the transaction of " + history.clients().consumer(transactions.process(reader)));
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
@@ -129,7 +128,7 @@ public final class TornTransactions {
         String outcome = transactions.committed(transaction)
                 ? "committed (" + partition.at(transactions.completed(transaction)) + ")"
                 : "must have committed, because one of its records was read";
-        String text = "the transaction of " + PRODUCER.named(transactions.process(transaction)) + " (event "
+        String text = "the transaction of " + history.clients().producer(transactions.process(transaction)) + " (event "
                 + transactions.invoked(transaction) + ") " + outcome + ": its value "
                 + partition.text(seen.records().value(visible.row(transaction))) + " of " + seen.name() + " was read ("
                 + partition.at(visible.firstSeen(transaction)) + "), and its value " + partition.value(missing.row())

@@ -5,7 +5,6 @@ import static io.sunder.histories.check.graph.Graph.EdgeKind.REALTIME;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.RW;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.WR;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.WW;
-import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.finding.AnomalyEvidence;
@@ -265,7 +264,7 @@ public final class TransactionCycles {
 
     private String name(int operation) {
         return (transactions.single(operation) ? "the send of " : "the transaction of ")
-                + PRODUCER.named(transactions.process(operation)) + " (event " + transactions.invoked(operation) + ")";
+                + history.clients().producer(transactions.process(operation)) + " (event " + transactions.invoked(operation) + ")";
     }
 
     private String record(RecordRef place) {

@@ -62,6 +62,7 @@ public final class Event {
     long lateNanos;
     long enclosingInvokeIndex = -1;
     String groupName = "";
+    String clientId = "";
 
     @Nullable
     Acks acks;
@@ -119,6 +120,7 @@ public final class Event {
         producer = UNKNOWN_PRODUCER;
         enclosingInvokeIndex = -1;
         groupName = "";
+        clientId = "";
         error = null;
         value = Optional.empty();
         truncated = List.of();
@@ -217,6 +219,11 @@ public final class Event {
     /** Returns the consumer group of a subscription, commit, rebalance or consuming transaction; empty if absent. */
     public String groupName() {
         return groupName;
+    }
+
+    /** Returns the client id that the first invocation of a process may state, or an empty string. */
+    public String clientId() {
+        return clientId;
     }
 
     /** Returns the recorded reason why the operation failed or has an unknown outcome. */

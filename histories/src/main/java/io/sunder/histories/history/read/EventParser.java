@@ -150,6 +150,7 @@ public final class EventParser {
             case "producer" -> producer(parser);
             case "late" -> late(parser);
             case "group" -> group(parser);
+            case "client-id" -> clientId(parser);
             case "record-keys" -> {
                 if (parser.currentToken() != JsonToken.VALUE_NULL) {
                     event.setRecordKeys(microOps.recordKeys(parser));
@@ -229,6 +230,14 @@ public final class EventParser {
     private void group(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
             event.groupName = parser.getString();
+        } else {
+            reject(parser, "a string");
+        }
+    }
+
+    private void clientId(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.VALUE_STRING) {
+            event.clientId = parser.getString();
         } else {
             reject(parser, "a string");
         }

@@ -191,6 +191,7 @@ public final class HistoryPacker implements Rows.Handler {
                 || !event.truncated.isEmpty()
                 || event.commitInvoked != Event.UNKNOWN_COMMIT
                 || !event.groupName.isEmpty()
+                || !event.clientId.isEmpty()
                 || event.partitionCount() + event.ranges() + event.leaderEpochs() > 0;
         outline.put(event.process);
         outline.put(event.kind.ordinal());
@@ -242,6 +243,7 @@ public final class HistoryPacker implements Rows.Handler {
         outline.put(event.kind == OperationKind.OTHER ? event.f : "");
         outline.put(event.commitInvoked);
         outline.put(event.groupName);
+        outline.put(event.clientId);
         for (Optional<String> text : List.of(event.error(), event.value.map(JsonNode::toString))) {
             outline.put(text.isPresent() ? 1 : 0);
             text.ifPresent(outline::put);

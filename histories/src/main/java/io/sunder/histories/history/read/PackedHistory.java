@@ -214,6 +214,7 @@ public final class PackedHistory {
         event.f = event.kind == OperationKind.OTHER ? f : event.f;
         event.commitInvoked = outline.number();
         event.groupName = outline.text();
+        event.clientId = outline.text();
         event.error = outline.number() == 0 ? null : outline.text();
         event.value = outline.number() == 0 ? Optional.empty() : Optional.of(tree(outline.text()));
         for (int count = outline.integer(); count > 0; count--) {

@@ -56,6 +56,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private static final Map<OperationKind, byte[]> KINDS =
             encodeAll(OperationKind.class, kind -> ",\"f\":\"" + kind.json() + "\",\"value\":");
 
+    private static final byte[] CLIENT_ID = ascii(",\"client-id\":");
     private static final byte[] F = ascii(",\"f\":");
     private static final byte[] VALUE = ascii(",\"value\":");
     private static final byte[] REBALANCED = ascii("{\"group\":");
@@ -86,6 +87,10 @@ public final class HistoryRecorder implements AutoCloseable {
     private final HistoryWriter writer;
     private final LongSupplier nanosSinceStart;
     private final Map<String, byte[]> encodedNames = new ConcurrentHashMap<>();
+
+    /** The client ids of the processes that have not invoked an operation yet. */
+    private final Map<Integer, String> unrecordedClientIds = new ConcurrentHashMap<>();
+
     private final ThreadLocal<LineBuffer> tails = ThreadLocal.withInitial(() -> new LineBuffer(512));
     private volatile long nextIndex;
 
@@ -122,6 +127,11 @@ public final class HistoryRecorder implements AutoCloseable {
         }
         writer.flush();
         return recorder;
+    }
+
+    /** States the client id of a new process, which is recorded with its first invocation. */
+    public void setClientId(int process, String clientId) {
+        unrecordedClientIds.put(process, clientId);
     }
 
     public long invokeSend(int process, String partition, long value) {
@@ -444,9 +454,12 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private LineBuffer startEvent(int process, EventType type, OperationKind kind) {
-        return tail().put(PROCESS)
-                .put(process)
-                .put(Objects.requireNonNull(TYPES.get(type)))
+        LineBuffer tail = tail().put(PROCESS).put(process);
+        String clientId = type == EventType.INVOKE ? unrecordedClientIds.remove(process) : null;
+        if (clientId != null) {
+            tail.put(CLIENT_ID).putString(clientId);
+        }
+        return tail.put(Objects.requireNonNull(TYPES.get(type)))
                 .put(Objects.requireNonNull(KINDS.get(kind)));
     }
 

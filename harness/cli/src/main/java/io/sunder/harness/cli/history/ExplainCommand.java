@@ -1,5 +1,7 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.search.trial.UsageException;
@@ -22,14 +24,14 @@ import picocli.CommandLine.Parameters;
         subcommands = {DumpCommand.class, SliceCommand.class},
         description = {
             "Shows the events and messages behind an anomaly or a record.",
-            "By default it explains the first violation, or else the allowed loss. It lists the events of the record with the faults and elections, and the messages of the protocol trace around the anomaly.",
+            "By default it explains the first violation, or else the allowed loss. It tells the story in a few lines, and then lists the events of the record with the faults and elections.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  sunder explain latest",
-            "  sunder explain latest --anomaly monotonic-reads",
+            "  sunder explain latest --anomaly monotonic-reads --verbose",
             "  sunder explain latest --partition orders-0 --anomaly lost-write:2",
             "  sunder explain latest --message 5210 --messages 40",
             "  sunder explain latest --partition orders-0 --offset 1009",
@@ -84,8 +86,11 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--messages",
             paramLabel = "N",
-            description = "How many messages to show before the anomaly (default: ${DEFAULT-VALUE}).")
-    private int messages = Explainer.DEFAULT_MESSAGES;
+            description = "How many messages to show before the anomaly (default: " + Explainer.DEFAULT_MESSAGES + "); implies --verbose.")
+    private Optional<Integer> messageCount = Optional.empty();
+
+    @Option(names = {"-v", "--verbose"}, description = "Also list the messages of the protocol trace around the anomaly.")
+    private boolean verbose;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -98,12 +103,27 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         Query query = UsageException.wrapInvalid(this::query);
         try {
-            Explanation explanation = Explainer.explain(store.history(history), query, messages);
-            System.out.print(json ? explanation.toJson() + "\n" : explanation.toText());
+            Explanation explanation = Explainer.explain(store.history(history), query, messages());
+            if (json) {
+                System.out.println(explanation.toJson());
+            } else {
+                print(explanation.toText(verbose || messageCount.isPresent() || message.isPresent()));
+            }
             return ExitCode.VALID;
         } catch (NoSuchRecordException e) {
             System.err.println("sunder: " + e.getMessage());
             return ExitCode.USAGE;
+        }
+    }
+
+    private int messages() {
+        return messageCount.orElse(Explainer.DEFAULT_MESSAGES);
+    }
+
+    /** Wraps the lines at words if the output is a terminal. */
+    private static void print(String text) {
+        try (Console console = StandardOutput.console(System.out)) {
+            text.lines().forEach(console::result);
         }
     }
 
@@ -123,8 +143,8 @@ public final class ExplainCommand implements Callable<Integer> {
                 > 1) {
             throw new UsageException("give at most one of --anomaly, --offset, --value, --event and --message");
         }
-        if (messages < 0 || messages > MAX_MESSAGES) {
-            throw new UsageException("--messages must be between 0 and " + MAX_MESSAGES + ", found " + messages);
+        if (messages() < 0 || messages() > MAX_MESSAGES) {
+            throw new UsageException("--messages must be between 0 and " + MAX_MESSAGES + ", found " + messages());
         }
         if (message.isPresent()) {
             return new Query.OfMessage(message.get(), partition);

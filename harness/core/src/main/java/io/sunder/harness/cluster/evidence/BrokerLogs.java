@@ -1,5 +1,8 @@
 package io.sunder.harness.cluster.evidence;
 
+import io.sunder.histories.verdict.GuaranteeText;
+import java.util.concurrent.TimeUnit;
+import java.util.OptionalLong;
 import io.sunder.harness.broker.LogPatterns;
 import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
@@ -40,10 +43,15 @@ public final class BrokerLogs {
     /** The logs of a report to which none were added. */
     public static final BrokerLogs NONE = new BrokerLogs(Optional.empty(), ZoneOffset.UTC);
 
-    /** Kafka's own layout is {@code [2025-10-16 09:30:00,123] }; others differ in brackets, precision and zone. */
-    private static final Pattern TIMESTAMP =
-            Pattern.compile("^.{0,100}?(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)"
-                    + "(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?]? ");
+    private static final int DETECTION_LINES = 1_000;
+
+    /** A warning before a truncation, or a leader's request to shrink the ISR. Of the first two groups, one is the partition. */
+    private static final Pattern HIGH_WATERMARK = Pattern.compile("(?:Truncating (\\S+) to offset \\d+ below high watermark "
+            + "|\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: )(\\d{1,18})");
+
+    /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
+    private static final Pattern DAMAGED_SEGMENT = Pattern.compile(
+            "LogLoader partition=([\\w.-]+), [^]]*] Corruption found in segment \\d+[^,]*, truncating to offset (\\d{1,18})");
 
     private static final Pattern NODE_IN_LINE =
             Pattern.compile("\\[(?:\\w+ id|\\w+ (?:\\S+ )?broker|ReplicaFetcher replicaId)=(\\d{1,9})[],]");
@@ -56,10 +64,8 @@ public final class BrokerLogs {
     private final Set<LogLine> lines = new LinkedHashSet<>();
     private final Map<String, Set<LoggedChange>> changes = new HashMap<>();
     private final LoggedLeaders leaders = new LoggedLeaders();
+    private final List<String> skippedFiles = new ArrayList<>();
     private long parsedChanges;
-
-    /** A line with a timestamp, and the text after that. */
-    private record TimedLine(Instant time, String text) {}
 
     private BrokerLogs(Optional<Instant> start, ZoneId zone) {
         this.start = start;
@@ -71,8 +77,8 @@ public final class BrokerLogs {
      *
      * @param historyStart the wall-clock time at time 0 of the history; if it is unknown, the logs start at time 0
      * @param zone the zone of the timestamps that have none
-     * @throws io.sunder.histories.history.HistoryException if a file is unreadable, has no known line, or does not name
-     *     its node
+     * @throws io.sunder.histories.history.HistoryException if a file is unreadable or does not name its node, or if no
+     *     file has a known line
      */
     public static BrokerLogs read(List<HistorySource> files, Optional<Instant> historyStart, ZoneId zone) {
         BrokerLogs logs = new BrokerLogs(
@@ -82,13 +88,36 @@ public final class BrokerLogs {
                         .min(Comparator.naturalOrder())),
                 zone);
         files.forEach(logs::add);
+        if (!files.isEmpty() && logs.skippedFiles.size() == files.size()) {
+            throw files.get(0)
+                    .error(
+                            0,
+                            "has no known line" + (files.size() == 1 ? "" : ", and neither has another file")
+                                    + "; expected a server.log, state-change.log or controller.log of Kafka, with"
+                                    + " timestamps and with lines such as 'starts at leader epoch', 'Shrinking ISR' or"
+                                    + " 'Truncating to offset'");
+        }
         return logs;
     }
 
+    /** Returns whether a file is a log and not a history: it is empty, or one of its first lines has a timestamp. */
+    public static boolean isLog(HistorySource file) {
+        try (BufferedReader in = open(file)) {
+            List<String> first = in.lines().limit(DETECTION_LINES).toList();
+            return first.isEmpty()
+                    || first.stream().anyMatch(line -> TimedLine.parse(line, ZoneOffset.UTC).isPresent());
+        } catch (IOException | UncheckedIOException e) {
+            return false; // reading it as a history reports the error
+        }
+    }
+
+    private static BufferedReader open(HistorySource file) throws IOException {
+        return new BufferedReader(new InputStreamReader(file.content().bytes(), StandardCharsets.UTF_8));
+    }
+
     private static <T> T scan(HistorySource file, ZoneId zone, Function<Stream<TimedLine>, T> action) {
-        try (BufferedReader in =
-                new BufferedReader(new InputStreamReader(file.content().bytes(), StandardCharsets.UTF_8))) {
-            return action.apply(in.lines().flatMap(line -> timed(line, zone).stream()));
+        try (BufferedReader in = open(file)) {
+            return action.apply(in.lines().flatMap(line -> TimedLine.parse(line, zone).stream()));
         } catch (IOException e) {
             throw file.unreadable(0, e);
         } catch (UncheckedIOException e) {
@@ -96,35 +125,16 @@ public final class BrokerLogs {
         }
     }
 
-    private static Optional<TimedLine> timed(String line, ZoneId zone) {
-        Matcher stamp = TIMESTAMP.matcher(line);
-        if (!stamp.find()) {
-            return Optional.empty();
-        }
-        try {
-            LocalDateTime local = LocalDateTime.parse(
-                    stamp.group(1) + "T" + stamp.group(2) + (stamp.group(3) == null ? "" : "." + stamp.group(3)));
-            ZoneId own = stamp.group(4) == null ? zone : ZoneOffset.of(stamp.group(4));
-            return Optional.of(new TimedLine(local.atZone(own).toInstant(), line.substring(stamp.end())));
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
-    }
-
     private void add(HistorySource file) {
         Optional<Integer> node = scan(
                         file,
                         zone,
-                        all -> all.flatMap(line -> node(NODE_IN_LINE, line.text).stream())
+                        all -> all.flatMap(line -> node(NODE_IN_LINE, line.text()).stream())
                                 .findFirst())
                 .or(() -> node(NODE_IN_PATH, file.where()));
         if (!scan(file, zone, all -> add(all, node.orElse(-1)))) {
-            throw file.error(
-                    0,
-                    "has no known line; expected a server.log, state-change.log or controller.log of Kafka,"
-                            + " with timestamps and with lines such as 'starts at leader epoch', 'Shrinking ISR' or 'Truncating to offset'");
-        }
-        if (node.isEmpty()) {
+            skippedFiles.add(file.where());
+        } else if (node.isEmpty()) {
             throw file.error(0, "does not name its broker; give the file a name such as broker-2.log");
         }
     }
@@ -135,25 +145,66 @@ public final class BrokerLogs {
 
     /** Returns whether any line was known. A line that names no node belongs to the last one that was named. */
     private boolean add(Stream<TimedLine> file, int firstNode) {
-        LogParser parser = new LogParser(LogPatterns.KAFKA, (partition, change) -> {
-            changes.computeIfAbsent(partition.toString(), name -> new LinkedHashSet<>())
-                    .add(change);
-            parsedChanges++;
-        });
+        LogParser parser = new LogParser(LogPatterns.KAFKA, (partition, change) -> add(partition.toString(), change));
         long changesBefore = parsedChanges;
         int node = firstNode;
         boolean known = false;
         for (var each = file.iterator(); each.hasNext(); ) {
             TimedLine line = each.next();
-            node = node(NODE_IN_LINE, line.text).orElse(node);
-            long ms = Duration.between(start.orElseThrow(), line.time).toMillis();
+            node = node(NODE_IN_LINE, line.text()).orElse(node);
+            long ms = Duration.between(start.orElseThrow(), line.time()).toMillis();
             String name = "node-" + node;
-            String stamp = "[" + line.time + "] ";
-            parser.parse(node, ms, stamp + line.text, stamp.length())
+            String stamp = "[" + line.time() + "] ";
+            addUnobserved(node, ms, line.text());
+            parser.parse(node, ms, stamp + line.text(), stamp.length())
                     .ifPresent(text -> lines.add(new LogLine(ms, name, text)));
-            known |= leaders.add(node, ms, line.text) || (!known && parser.isImportant(line.text));
+            known |= leaders.add(node, ms, line.text()) || (!known && parser.isImportant(line.text()));
         }
         return known || parsedChanges > changesBefore;
+    }
+
+    /** Adds the changes that a run need not read from logs, because it observes the replicas. */
+    private void addUnobserved(int node, long ms, String text) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
+        Matcher watermark = HIGH_WATERMARK.matcher(text);
+        Matcher damage = DAMAGED_SEGMENT.matcher(text);
+        if (watermark.find()) {
+            OptionalLong offset = OptionalLong.of(Long.parseLong(watermark.group(3)));
+            add(watermark.group(watermark.group(1) != null ? 1 : 2), new LoggedChange.AppliedState(node, nanos, -1, offset, false));
+        } else if (damage.find()) {
+            long offset = Long.parseLong(damage.group(2));
+            add(damage.group(1), new LoggedChange.Truncated(node, nanos, offset, OptionalLong.empty(), true));
+        }
+    }
+
+    private void add(String partition, LoggedChange change) {
+        changes.computeIfAbsent(partition, name -> new LinkedHashSet<>()).add(change);
+        parsedChanges++;
+    }
+
+    /** Returns the offsets that logs have lost: those that had been committed first, those of internal topics last, and otherwise by time. */
+    public List<LoggedRemoval> removals() {
+        return changes.keySet().stream()
+                .flatMap(name -> LoggedRemovals.of(name, start.orElseThrow(), changes(name)).stream())
+                .sorted(Comparator.comparing((LoggedRemoval removal) -> removal.committed() == 0)
+                        .thenComparing(removal -> removal.partition().startsWith("__"))
+.thenComparing(LoggedRemoval::time)
+                        .thenComparing(LoggedRemoval::partition))
+                .toList();
+    }
+
+    /** Says in one line what the logs show. */
+    public String headline() {
+        List<LoggedRemoval> all = removals();
+        if (all.isEmpty()) {
+            return "the logs show no truncation, which does not prove that no record was lost";
+        }
+        return all.get(0).describe() + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
+    }
+
+    /** Returns a clause for each file that has no known line, such as a rotated file of a quiet hour. */
+    public List<String> notes() {
+        return skippedFiles.stream().map(file -> file + " has no election, ISR change or truncation").toList();
     }
 
     /** Returns the wall-clock time at time 0, or empty if there are no logs and it is unknown. */

@@ -133,7 +133,8 @@ final class ScheduledFault {
         do {
             Optional<String> observation = poll("trigger", watch::poll);
             if (observation.isPresent()) {
-                trigger = observation.get() + " at " + DurationText.format(clock.now());
+                trigger = observation.get()
+                        + (on.delay().isZero() ? "" : ", " + DurationText.format(on.delay()) + " ago");
                 if (!on.delay().isZero()) {
                     watch.close();
                 }

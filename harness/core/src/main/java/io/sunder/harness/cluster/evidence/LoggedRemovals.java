@@ -1,0 +1,136 @@
+package io.sunder.harness.cluster.evidence;
+
+import io.sunder.harness.cluster.evidence.LoggedRemoval.Way;
+import io.sunder.histories.history.event.LoggedChange;
+import io.sunder.histories.history.event.LoggedChange.Role;
+import io.sunder.histories.history.event.LoggedChange.RoleChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Finds the offsets that the replicas of one partition have lost, in the changes that their brokers logged.
+ *
+ * <p>A broker logs its log end offset and its high watermark only when its role changes, and warns if it truncates below
+ * the latter. A high watermark falls only in a truncation, so the last logged one is a lower bound. Each broker's lines
+ * are in order, but the brokers' clocks may differ. A truncation is therefore matched with its election by the epoch.
+ */
+final class LoggedRemovals {
+    /** A follower truncates in its first fetch. After this time, it may have fetched more than its role change shows. */
+    private static final long FIRST_FETCH_NANOS = 60_000_000_000L;
+
+    private final String partition;
+    private final Instant start;
+    private final List<RoleChange> elections;
+    private final List<LoggedRemoval> removals = new ArrayList<>();
+
+    // By broker: its last role change, the same unless it has truncated since, and its high watermark.
+    private final Map<Integer, RoleChange> roles = new HashMap<>();
+    private final Map<Integer, RoleChange> untruncated = new HashMap<>();
+    private final Map<Integer, Long> highWatermarks = new HashMap<>();
+
+    /** The highest high watermark that any broker logged, unless its loss has been reported, and the epoch of that broker. */
+    private long committedOffset;
+
+    private long committedEpoch;
+
+    private LoggedRemovals(String partition, Instant start, List<LoggedChange> changes) {
+        this.partition = partition;
+        this.start = start;
+        this.elections = changes.stream()
+                .filter(RoleChange.class::isInstance)
+                .map(RoleChange.class::cast)
+                .filter(change -> change.role() == Role.LEADER)
+                .toList();
+    }
+
+    /**
+     * Returns the removals by time.
+     *
+     * @param start the wall-clock time at which the times of the changes are zero
+     */
+    static List<LoggedRemoval> of(String partition, Instant start, List<LoggedChange> changes) {
+        List<LoggedChange> byTime =
+                changes.stream().sorted(Comparator.comparingLong(LoggedChange::time)).toList();
+        LoggedRemovals finder = new LoggedRemovals(partition, start, byTime);
+        for (LoggedChange change : byTime) {
+            if (change instanceof RoleChange role) {
+                finder.roleChanged(role);
+            } else if (change instanceof LoggedChange.AppliedState state) {
+                state.highWatermark().ifPresent(offset -> finder.highWatermark(state.broker(), offset));
+            } else if (change instanceof LoggedChange.Truncated cut) {
+                finder.truncated(cut);
+            }
+        }
+        return finder.removals;
+    }
+
+    private void roleChanged(RoleChange role) {
+        roles.put(role.broker(), role);
+        untruncated.put(role.broker(), role);
+        if (role.epoch() == 0 && role.logEnd() == 0) {
+            committedOffset = 0; // the topic may have been created again
+        } else if (role.role() == Role.LEADER && committedEpoch < role.epoch() && role.logEnd() < committedOffset) {
+            add(role, role.logEnd(), OptionalLong.empty(), OptionalLong.of(committedOffset), Optional.of(role));
+            committedOffset = role.logEnd();
+        }
+        highWatermark(role.broker(), role.highWatermark());
+    }
+
+    private void highWatermark(int broker, long offset) {
+        highWatermarks.put(broker, offset);
+        RoleChange role = roles.get(broker);
+        if (role != null && offset > committedOffset) {
+            committedOffset = offset;
+            committedEpoch = role.epoch();
+        }
+    }
+
+    private void truncated(LoggedChange.Truncated cut) {
+        long to = cut.truncatedTo();
+        OptionalLong end = cut.logEnd();
+        RoleChange before = untruncated.remove(cut.broker());
+        if (end.isEmpty() && !cut.recovery() && before != null && before.logEnd() > to && cut.time() - before.time() < FIRST_FETCH_NANOS) {
+            end = OptionalLong.of(before.logEnd());
+        }
+        Long highWatermark = highWatermarks.get(cut.broker());
+        add(cut, to, end, highWatermark == null ? OptionalLong.empty() : OptionalLong.of(highWatermark), election(cut));
+        if (highWatermark != null && highWatermark > to) {
+            highWatermarks.put(cut.broker(), to);
+            committedOffset = Math.min(committedOffset, to);
+        }
+    }
+
+    /** Returns the election that started the log at the truncation's offset, or else the last one before it. */
+    private Optional<RoleChange> election(LoggedChange.Truncated cut) {
+        RoleChange role = roles.get(cut.broker());
+        List<RoleChange> earlier = elections.stream()
+                .filter(leader -> role == null ? leader.time() <= cut.time() : leader.epoch() <= role.epoch())
+                .filter(leader -> leader.broker() != cut.broker())
+                .toList();
+        return earlier.stream()
+                .filter(leader -> leader.logEnd() == cut.truncatedTo())
+                .findFirst()
+                .or(() -> earlier.stream()
+                        .filter(leader -> role == null || leader.epoch() == role.epoch())
+                        .reduce((first, second) -> second));
+    }
+
+    private void add(
+            LoggedChange change, long first, OptionalLong end, OptionalLong highWatermark, Optional<RoleChange> election) {
+        removals.add(new LoggedRemoval(
+                partition,
+                change.broker(),
+                start.plusNanos(change.time()),
+                first,
+                end,
+                highWatermark,
+                change instanceof LoggedChange.Truncated cut ? (cut.recovery() ? Way.RECOVERY : Way.TRUNCATION) : Way.ELECTION,
+                election));
+    }
+}
