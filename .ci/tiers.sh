@@ -3,7 +3,7 @@
 #
 # A missing tool is a failure, so that a skipped test is never mistaken for a passed one. SUNDER_CI_SKIP lists the tools that
 # may be missing, separated by commas: docker, podman, toxiproxy, kcat, faketime, browser, shells, clients, gradle, jdk25,
-# actionlint, postgres.
+# actionlint, postgres, mkdocs.
 skipped=()
 
 # skip TOOL: exits with a failure, unless SUNDER_CI_SKIP allows the tool to be missing.
@@ -34,8 +34,8 @@ need() {
 # is_skipped TOOL
 is_skipped() { [[ " ${skipped[*]:-} " = *" $1 "* ]]; }
 
-# with_engine ENGINE SCRIPT...: runs a script that exits with 75 if the container engine is unavailable.
-with_engine() {
+# with_tool TOOL SCRIPT...: runs a script that exits with 75 if the tool is unavailable.
+with_tool() {
     local code=0
     "${@:2}" || code=$?
     case $code in
@@ -46,10 +46,10 @@ with_engine() {
 }
 
 # with_docker TARGETS COMMAND...: runs the command through .ci/docker, with locally built images.
-with_docker() { with_engine docker .ci/docker "$@"; }
+with_docker() { with_tool docker .ci/docker "$@"; }
 
 # as_user docker|podman TARGETS COMMAND...: runs the command through .ci/as-user, without root and with a registry.
-as_user() { with_engine "$1" .ci/as-user "$@"; }
+as_user() { with_tool "$1" .ci/as-user "$@"; }
 
 # report_skipped
 report_skipped() {
