@@ -1,6 +1,8 @@
 package io.sunder.testkit;
 
+import java.util.regex.MatchResult;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -29,6 +31,20 @@ class MarkdownLinksTest {
 
         assertTrue(pages.contains(Path.of("../../docs/tutorial.md")));
         assertEquals(List.of(), broken);
+    }
+
+    @Test
+    void everyRuleRefersToItsTimeline() throws IOException {
+        Pattern reference = Pattern.compile("\\{@code\\s+(?:\\*\\s+)?(docs/\\S+\\.md)#([\\w-]+)}");
+        try (Stream<Path> files = Files.list(Path.of("../../histories/src/main/java/io/sunder/histories/check/rule"))) {
+            for (Path rule : files.filter(file -> !file.endsWith("package-info.java")).toList()) {
+                List<MatchResult> found = reference.matcher(Files.readString(rule)).results().toList();
+                assertFalse(found.isEmpty(), rule + " refers to no section of the contract");
+                for (MatchResult link : found) {
+                    assertTrue(anchors(Path.of("../..", link.group(1))).contains(link.group(2)), rule + ": " + link.group());
+                }
+            }
+        }
     }
 
     @Test

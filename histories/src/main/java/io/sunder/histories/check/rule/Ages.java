@@ -6,7 +6,12 @@ import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.concurrent.TimeUnit;
 
-/** Measures the age of data against a Kafka setting that is a time. Ages are upper bounds. */
+/**
+ * Measures the age of data against a Kafka setting that is a time, such as {@code retention.ms}. An age is an upper
+ * bound, so a removal is forbidden only if it certainly came too early.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
+ */
 public final class Ages {
     private final HistoryIndex history;
 

@@ -17,10 +17,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules on records that the topic's cleanup policy or a user may have deleted. A deletion explains an {@link Absence} if
- * the record had an offset ({@link FreeOffsets}), a replica that can have served the read was entitled to remove that
- * offset by then, and no later read refutes it ({@link KeptRecords}). Deletion never lowers an end offset or reuses an
- * offset.
+ * Rules on records that the topic's cleanup policy or a user may have deleted. A deletion explains an {@link Absence}
+ * if the record had an offset ({@link FreeOffsets}), a replica that can have served the read was entitled to remove
+ * that offset by then, and no later read refutes it ({@link KeptRecords}). Deletion never lowers an end offset or
+ * reuses an offset.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
  */
 public final class Cleanup {
     private final PartitionEvidence partition;

@@ -3,7 +3,13 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.timeline.EventIndex;
 import java.util.concurrent.TimeUnit;
 
-/** Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic. */
+/**
+ * Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic.
+ *
+ * <p>See {@code docs/explanation/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
+ *
+ * <p>See {@code docs/explanation/contract/consumers.md#committed-offsets-expire} for a timeline.
+ */
 public final class CommittedOffsets {
     private final PartitionEvidence partition;
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The committed prefix of a partition's log over time. A record is committed once the high watermark has passed it; all
  * in-sync replicas then have it (Kafka's design documentation, "Replication"). The evidence is acknowledgements with
  * acks=all, reads, end offsets, and the high watermarks of replicas. It is indexed on first use.
+ *
+ * <p>See {@code docs/explanation/contract/evidence.md#the-committed-prefix-only-grows} for a timeline.
  */
 public final class CommittedPrefix {
     /** How far a prefix has advanced. */

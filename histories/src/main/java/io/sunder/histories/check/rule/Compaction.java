@@ -14,12 +14,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether compaction may have removed a record. Compaction keeps the newest record for each record key, and
- * a tombstone for {@code delete.retention.ms}. It removes nothing before {@code min.compaction.lag.ms}.
+ * Decides whether compaction may have removed a record. Compaction keeps the newest record for each record key, and a
+ * tombstone for {@code delete.retention.ms}. It removes nothing before {@code min.compaction.lag.ms}.
  *
- * <p>The keys come from the history ({@code record-keys}). If it has none for a partition and all values are strings of the
- * form {@code KEY=VALUE}, the keys come from the values. Otherwise, only the newest record of the partition is certain
- * to remain.
+ * <p>The keys come from the history ({@code record-keys}). If it has none for a partition and all values are strings of
+ * the form {@code KEY=VALUE}, the keys come from the values. Otherwise, only the newest record of the partition is
+ * certain to remain.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#compaction-keeps-the-newest-value-of-a-key} for a timeline.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#a-tombstone-outlives-the-values-of-its-key} for a timeline.
  */
 final class Compaction {
     private static final long UNKEYED = Event.NO_RECORD_KEY;

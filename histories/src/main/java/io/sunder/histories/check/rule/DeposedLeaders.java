@@ -10,8 +10,11 @@ import java.util.stream.Stream;
 
 /**
  * Decides until when a deposed leader may have served requests. Kafka has no leader lease: a broker leads until it has
- * applied the metadata that says otherwise ({@code Partition.localLogWithEpochOrThrow}). It may therefore be stale until
- * the history proves that it knew: it reported a later epoch, it fetched from a later leader, or it was not running.
+ * applied the metadata that says otherwise ({@code Partition.localLogWithEpochOrThrow}). It may therefore be stale
+ * until the history proves that it knew: it reported a later epoch, it fetched from a later leader, or it was not
+ * running.
+ *
+ * <p>See {@code docs/explanation/contract/end-offsets.md#a-deposed-leader-serves-until-it-knows} for a timeline.
  */
 final class DeposedLeaders {
     private record Key(int node, Election election) {}

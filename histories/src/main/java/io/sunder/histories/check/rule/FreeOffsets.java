@@ -14,9 +14,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the offsets that a record can have had if no event shows its offset. Such an offset is not that of another record.
- * It follows the records that were in the log before the send, and precedes those that were sent after the
+ * Finds the offsets that a record can have had if no event shows its offset. Such an offset is not that of another
+ * record. It follows the records that were in the log before the send, and precedes those that were sent after the
  * acknowledgement. Only records that no truncation can have removed count.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-needs-a-free-offset} for a timeline.
  */
 final class FreeOffsets {
     /** The offsets from {@code from} (inclusive) to {@code to} (exclusive). */

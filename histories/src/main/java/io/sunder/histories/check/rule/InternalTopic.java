@@ -7,7 +7,13 @@ import io.sunder.histories.history.event.LoggedChange.Resignation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Rules on the loss of a coordinator's record. If several partitions of its topic were observed, it may be in any. */
+/**
+ * Rules on the loss of a record that a coordinator has stored in an internal topic, such as {@code __consumer_offsets}.
+ * Only an election in that topic can lose or hide it. If several partitions of the topic were observed, the record may
+ * be in any of them.
+ *
+ * <p>See {@code docs/explanation/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
+ */
 final class InternalTopic {
     private final PartitionEvidence partition;
     private final String topic;

@@ -20,9 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confronts a removal with later evidence. Each replica cleans its own log, and does not get back what it has removed. So
- * a removal explains an absence only on a replica that can have served the read, and that no later read shows to have
- * kept the offset.
+ * Checks a supposed removal by retention, compaction or a request against later reads. Each replica cleans its own log,
+ * and does not get back what it has removed. So a removal explains an {@link Absence} only on a replica that can have
+ * served the read, and that no later read shows to have kept the offset.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
  */
 final class KeptRecords {
     /** How an offset leaves a log. */

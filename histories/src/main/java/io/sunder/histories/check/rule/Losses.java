@@ -14,11 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Rules on data that has disappeared from a log, and on the consequences for readers. A truncation excuses only what lay
- * in the range that it removed, was written before it, and was found missing after it.
+ * Rules on data that has disappeared from a log, and on the consequences for readers. A truncation excuses only what
+ * lay in the range that it removed, was written before it, and was found missing after it.
  *
  * <p>The event of a poll does not show when a record was in the log, because a consumer may have fetched it long
  * before. Records are therefore dated by the invocation of their send.
+ *
+ * <p>See {@code docs/explanation/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
  */
 public final class Losses {
     private final PartitionEvidence partition;

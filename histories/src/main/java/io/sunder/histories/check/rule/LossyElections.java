@@ -27,6 +27,10 @@ import java.util.stream.Stream;
  * the topic's settings or an administrator must allow. Or it lost data on its disk, and no other replica could be
  * elected. With eligible leader replicas (KIP-966), the second case needs the failure of {@code min.insync.replicas}
  * brokers; the controller then elects the last known leader.
+ *
+ * <p>See {@code docs/explanation/contract/losses.md#an-unclean-election-loses-what-its-winner-missed} for a timeline.
+ *
+ * <p>See {@code docs/explanation/contract/losses.md#a-lost-disk-counts-only-if-no-copy-is-left} for a timeline.
  */
 public final class LossyElections {
     /**

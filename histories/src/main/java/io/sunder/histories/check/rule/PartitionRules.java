@@ -1,6 +1,10 @@
 package io.sunder.histories.check.rule;
 
-/** The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe. */
+/**
+ * The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe.
+ *
+ * <p>See {@code docs/explanation/contract.md#how-to-read-a-timeline} for a timeline.
+ */
 public record PartitionRules(
         Losses losses,
         ReplicaLosses replicaLosses,

@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
  * Rules on consumers whose position a truncation has removed. Such a consumer goes back to where the logs diverge
  * (KIP-320), or resets to the end of the new log. Either way, its next record was written after the election. The
  * caller rules on a reset to the start of the log, because that depends on what has been deleted.
+ *
+ * <p>See {@code docs/explanation/contract/consumers.md#a-truncated-consumer-resumes-in-the-new-log} for a timeline.
  */
 public final class Positions {
     private final PartitionEvidence partition;

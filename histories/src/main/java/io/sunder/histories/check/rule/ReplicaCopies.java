@@ -14,7 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the replicas that can have had a record when it was committed. */
+/**
+ * Counts the replicas that can have had a record when it was committed, for the comparison with
+ * {@code min.insync.replicas}. A replica counts unless the history rules it out: it was not running, it was polled
+ * without the record, or it was certainly outside the ISR.
+ *
+ * <p>See {@code docs/explanation/contract/replicas.md#a-commit-needs-the-minimum-number-of-replicas} for a timeline.
+ */
 public final class ReplicaCopies {
     private final PartitionEvidence partition;
     private final PartitionTimeline timeline;

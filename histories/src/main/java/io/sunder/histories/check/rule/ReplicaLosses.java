@@ -3,7 +3,12 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
 
-/** Rules on a single replica that lacks committed data, or differs from the current log, after an election. */
+/**
+ * Rules on a single replica that lacks committed data, or differs from the current log, after an election. Replicas
+ * learn of an election at different times, so one may keep a discarded log until it rejoins the ISR.
+ *
+ * <p>See {@code docs/explanation/contract/replicas.md#an-outdated-replica-may-differ-until-it-rejoins} for a timeline.
+ */
 public final class ReplicaLosses {
     private final PartitionEvidence partition;
     private final Truncations truncations;

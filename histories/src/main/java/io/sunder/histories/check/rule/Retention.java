@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures a deletion against the retention settings. Retention deletes the oldest records first, and only if they are
- * older than {@code retention.ms}, or if the rest of the log still has {@code retention.bytes}. Ages and sizes are upper
- * bounds, so a deletion is forbidden only if it certainly came too early.
+ * older than {@code retention.ms}, or if the rest of the log still has {@code retention.bytes}. Ages and sizes are
+ * upper bounds, so a deletion is forbidden only if it certainly came too early.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
  */
 final class Retention {
     private final PartitionEvidence partition;

@@ -11,7 +11,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Rules on the duplicates and reorderings that a producer's retries can cause. */
+/**
+ * Rules on the duplicates and reorderings that a producer's retries can cause. Without idempotence, a retry may be
+ * written twice, or after later sends. With idempotence, a duplicate requires that the producer gave up on an earlier
+ * record, or that the broker has forgotten the producer ({@link ProducerExpiry}).
+ *
+ * <p>See {@code docs/explanation/contract/sends.md#without-idempotence-a-retry-may-be-written-twice} for a timeline.
+ *
+ * <p>See {@code docs/explanation/contract/sends.md#idempotence-ends-when-a-producer-gives-up} for a timeline.
+ */
 public final class Retries {
     /** The ruling on a duplicate of a producer that retries without idempotence. */
     public static final Ruling WITHOUT_IDEMPOTENCE =

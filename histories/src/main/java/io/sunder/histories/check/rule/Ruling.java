@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The answer of a rule to an observation.
+ * The answer of a rule to an observation: the contract permits it, forbids it, or leaves it undecided because evidence
+ * is missing.
+ *
+ * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
  *
  * @param reason the clause that permits the observation, or the evidence that is missing; empty if it is forbidden
  * @param role {@code NORMAL} if no guarantee is broken where the reason applies, and otherwise {@code BREACH}

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the replicas that can have served a consumer. A leader serves from its election until it has stepped down. */
+/**
+ * Finds the replicas that can have served a consumer. A leader serves from its election until it has stepped down.
+ *
+ * <p>See {@code docs/explanation/contract/cleanup.md#each-replica-cleans-its-own-log} for a timeline.
+ */
 final class ServingReplicas {
     /** Stands for any of the replicas. */
     static final int ANY = -1;

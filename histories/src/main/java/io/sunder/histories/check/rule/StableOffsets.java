@@ -1,6 +1,5 @@
 package io.sunder.histories.check.rule;
 
-import static io.sunder.histories.history.ClientRole.PRODUCER;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
@@ -20,6 +19,8 @@ import java.util.stream.IntStream;
  * that: the coordinator acknowledges a commit before it sends the markers, and an abort that never reached the
  * coordinator takes {@code transaction.timeout.ms} or longer. A transaction is known to be closed only once an offset
  * beyond its first record was read or was below an end offset.
+ *
+ * <p>See {@code docs/explanation/contract/end-offsets.md#an-open-transaction-holds-the-end-offset-back} for a timeline.
  */
 final class StableOffsets {
 
@@ -155,6 +156,6 @@ final class StableOffsets {
 
     private Ruling clause(int row) {
         return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row) + " of "
-                + PRODUCER.named(records.process(row)) + " may have held back the end offset");
+                + partition.history().clients().producer(records.process(row)) + " may have held back the end offset");
     }
 }

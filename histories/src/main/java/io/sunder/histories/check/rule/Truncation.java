@@ -5,13 +5,15 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
 
 /**
- * The truncation that an election may have caused: the new leader's log ended somewhere at or after
- * {@code fromOffset}, and everything beyond that end was removed.
+ * The truncation that an election may have caused: the new leader's log ended somewhere at or after {@code fromOffset},
+ * and everything beyond that end was removed.
+ *
+ * <p>See {@code docs/explanation/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
  *
  * @param latestEvent only data that was written before this event can be affected, because the deposed leaders had
  *     stopped by then
- * @param servedUntilEvent only requests that were sent before this event can have returned the old log's end offset. The
- *     leader of an earlier epoch can outlast its successors
+ * @param servedUntilEvent only requests that were sent before this event can have returned the old log's end offset.
+ *     The leader of an earlier epoch can outlast its successors
  * @param readableUntilEvent only fetches that were sent before this event can have returned removed records
  * @param fromOffset the lowest offset that can have been removed
  * @param uncommitted the ruling on the loss of a record that only the leader acknowledged

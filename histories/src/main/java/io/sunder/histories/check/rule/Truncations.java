@@ -13,7 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the truncations of a partition from its elections. Each is bounded and justified once, on first use. */
+/**
+ * Derives one {@link Truncation} from each election of a partition. The evidence of what survived the election gives
+ * the lowest offset that it can have removed, and {@link LossyElections} decides whether it may have removed committed
+ * records. The truncations are derived once, on first use.
+ *
+ * <p>See {@code docs/explanation/contract/losses.md#a-record-that-survived-may-not-vanish-later} for a timeline.
+ */
 final class Truncations {
     private final PartitionEvidence partition;
     private final PartitionTimeline timeline;

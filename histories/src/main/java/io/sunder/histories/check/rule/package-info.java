@@ -3,6 +3,8 @@
  * from the index and the timeline. Each rule returns a {@code Ruling}: forbidden, permitted or undecided.
  *
  * <p>Rules compare event indexes and offsets. They use time only where a Kafka setting is a time.
+ *
+ * <p>See {@code docs/explanation/contract.md#how-to-read-a-timeline} for a timeline.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.check.rule;
