@@ -13,8 +13,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Plants a bug in Kafka's storage jar, for {@code nights-test}: the broker keeps each producer's state, but recognizes no
- * retried batch. The producer then bumps its epoch and resends, as it does after Kafka's known bugs.
+ * Plants a bug in Kafka's storage jar, for {@code nights-test}: the broker keeps each producer's state, but recognizes
+ * no retried batch. The producer then bumps its epoch and resends, as it does after Kafka's known bugs.
  */
 final class ForgetBatches {
     private static final String CLASS = "org/apache/kafka/storage/internals/log/ProducerStateEntry.class";

@@ -13,8 +13,8 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.state.Stores;
 
 /**
- * Adds up the order numbers of each user in RocksDB. After a repartitioning, it counts the orders by their last digit in
- * memory, and copies them. The arguments are those of {@link Billing}.
+ * Adds up the order numbers of each user in RocksDB. After a repartitioning, it counts the orders by their last digit
+ * in memory, and copies them. The arguments are those of {@link Billing}.
  */
 public final class Totals {
     public static void main(String[] args) {

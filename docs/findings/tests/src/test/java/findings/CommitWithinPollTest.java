@@ -64,7 +64,8 @@ class CommitWithinPollTest {
             consumer.subscribe(List.of(PARTITION.topic()));
             for (int poll = 0; poll < RECORDS; poll++) {
                 long unprocessed = consumer.poll(Duration.ofMinutes(1)).iterator().next().offset();
-                // The application is still working on the record. If it crashed now, the group would resume at the commit.
+                // The application is still working on the record. If it crashed now, the group would resume at the
+                // commit.
                 Thread.sleep(20);
                 OffsetAndMetadata stored = admin.listConsumerGroupOffsets(protocol).partitionsToOffsetAndMetadata().get().get(PARTITION);
                 committed = stored == null ? 0 : stored.offset();

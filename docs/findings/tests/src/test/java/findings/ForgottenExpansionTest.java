@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The high watermark must wait for a replica that the leader has proposed for the ISR. See kafka-forgotten-expansion.md. */
+/**
+ * The high watermark must wait for a replica that the leader has proposed for the ISR. See
+ * kafka-forgotten-expansion.md.
+ */
 class ForgottenExpansionTest {
     @TempDir Path directory;
 

@@ -72,7 +72,10 @@ class RemovedElrMemberTest {
         apply(change().setTargetReplicas(List.of(1, 2)).setTargetAdding(List.of()).setTargetIsr(List.of(1)));
     }
 
-    /** The added broker is not a replica, so it starts with an empty log. It has not joined the ISR when the leader stops. */
+    /**
+     * The added broker is not a replica, so it starts with an empty log. It has not joined the ISR when the leader
+     * stops.
+     */
     private void addAndStopTheLeader(int added) {
         PartitionRegistration before = partition;
         if (before.replicas.length != 2 || Replicas.contains(before.replicas, added)) {

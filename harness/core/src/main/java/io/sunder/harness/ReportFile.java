@@ -46,7 +46,10 @@ public final class ReportFile {
         return write(history, Claim.NONE, List.of(), report);
     }
 
-    /** Like {@link #write(Path, Path)}, with a claim in addition to that of the history, and with server logs whose timestamps are in the local zone unless they name one. */
+    /**
+     * Like {@link #write(Path, Path)}, with a claim in addition to that of the history, and with server logs whose
+     * timestamps are in the local zone unless they name one.
+     */
     public static Path write(Path history, Claim claim, List<Path> brokerLogs, Path report) {
         if (Files.exists(history) && !Files.isRegularFile(history)) {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
@@ -72,7 +75,8 @@ public final class ReportFile {
             try {
                 Files.writeString(empty, "{\"format\":\"sunder-history/1\",\"run\":\"broker logs\"}\n");
                 ReportPreparation preparation = new ReportPreparation();
-                return write(HistoryCheck.examine(HistorySource.of(empty), preparation), preparation, empty, logs, report);
+                return write(
+                        HistoryCheck.examine(HistorySource.of(empty), preparation), preparation, empty, logs, report);
             } finally {
                 Files.delete(empty);
             }

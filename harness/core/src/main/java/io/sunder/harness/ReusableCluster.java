@@ -33,7 +33,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
-/** A cluster that is reused for a sequence of short runs, each with its own topics or with lasting ones. Not thread-safe. */
+/**
+ * A cluster that is reused for a sequence of short runs, each with its own topics or with lasting ones. Not
+ * thread-safe.
+ */
 public final class ReusableCluster implements AutoCloseable {
     private final RunSettings settings;
     private final OngoingRuns runs;
@@ -158,7 +161,8 @@ public final class ReusableCluster implements AutoCloseable {
     }
 
     /**
-     * Executes a run on topics from {@link #createLasting}, and writes its verdict and report. The cluster keeps running.
+     * Executes a run on topics from {@link #createLasting}, and writes its verdict and report. The cluster keeps
+     * running.
      *
      * @param end ends this run early
      */
@@ -236,7 +240,10 @@ public final class ReusableCluster implements AutoCloseable {
         run(settings).conclusion(directory).conclude(checked);
     }
 
-    /** Dumps the partitions that have violations, without stopping the cluster. Not for {@linkplain #hasSmallDisks small disks}. */
+    /**
+     * Dumps the partitions that have violations, without stopping the cluster. Not for
+     * {@linkplain #hasSmallDisks small disks}.
+     */
     public void dumpViolated(RunDirectory directory, CheckedHistory checked) throws IOException {
         NodeData.dumpViolated(home.path(), directory.path(), checked.verdict().findings());
     }

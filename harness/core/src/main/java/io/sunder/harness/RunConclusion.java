@@ -69,7 +69,8 @@ final class RunConclusion {
     }
 
     /**
-     * Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed before the report.
+     * Saves the verdict, the replica dumps and the HTML report. A finding of a simulation is replayed before the
+     * report.
      *
      * @param onVerdict receives the result before the replay and the report, which cannot change it
      */

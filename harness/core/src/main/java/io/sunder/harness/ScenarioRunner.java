@@ -33,7 +33,10 @@ public final class ScenarioRunner {
     private Optional<ExternalClients> externalClients = Optional.empty();
     private Consumer<RunResult> onVerdict = result -> {};
 
-    /** Creates a runner that prints the progress to {@code console}, and ends the run early if {@code stop} is requested. */
+    /**
+     * Creates a runner that prints the progress to {@code console}, and ends the run early if {@code stop} is
+     * requested.
+     */
     public ScenarioRunner(RunSettings settings, Console console, Interruption stop, Clock clock) {
         this.written = settings;
         this.settings = settings.withRandomFaults(clock);

@@ -90,8 +90,8 @@ public final class RewriteCache {
      * Returns a rewritten jar for each jar or directory, in the same order.
      *
      * @param hookClasses see {@link JarRewriter}
-     * @param preemptible selects the entries that get the sites of {@link Preemption}. A library that fills static caches
-     *     under locks must not be selected: it would reach those sites only in the first simulation of a JVM.
+     * @param preemptible selects the entries that get the sites of {@link Preemption}. A library that fills static
+     *     caches under locks must not be selected: it would reach those sites only in the first simulation of a JVM.
      */
     public List<Path> rewritten(List<Path> classPath, List<Class<?>> hookClasses, Predicate<Path> preemptible)
             throws IOException {

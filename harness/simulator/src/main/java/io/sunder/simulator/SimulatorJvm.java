@@ -57,8 +57,8 @@ public final class SimulatorJvm {
     }
 
     /**
-     * Patches the running JDK for a caller that cannot read it. Prints its version, and then its {@link #command} with one
-     * argument in each line.
+     * Patches the running JDK for a caller that cannot read it. Prints its version, and then its {@link #command} with
+     * one argument in each line.
      *
      * @param arguments the directory of the cache, followed by the rewritten jars
      */

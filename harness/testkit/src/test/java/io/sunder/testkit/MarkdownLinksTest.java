@@ -1,6 +1,5 @@
 package io.sunder.testkit;
 
-import java.util.regex.MatchResult;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,11 +37,15 @@ class MarkdownLinksTest {
     void everyRuleRefersToItsTimeline() throws IOException {
         Pattern reference = Pattern.compile("\\{@code\\s+(?:\\*\\s+)?(docs/\\S+\\.md)#([\\w-]+)}");
         try (Stream<Path> files = Files.list(Path.of("../../histories/src/main/java/io/sunder/histories/check/rule"))) {
-            for (Path rule : files.filter(file -> !file.endsWith("package-info.java")).toList()) {
-                List<MatchResult> found = reference.matcher(Files.readString(rule)).results().toList();
+            for (Path rule :
+                    files.filter(file -> !file.endsWith("package-info.java")).toList()) {
+                List<MatchResult> found =
+                        reference.matcher(Files.readString(rule)).results().toList();
                 assertFalse(found.isEmpty(), rule + " refers to no section of the contract");
                 for (MatchResult link : found) {
-                    assertTrue(anchors(Path.of("../..", link.group(1))).contains(link.group(2)), rule + ": " + link.group());
+                    assertTrue(
+                            anchors(Path.of("../..", link.group(1))).contains(link.group(2)),
+                            rule + ": " + link.group());
                 }
             }
         }

@@ -119,7 +119,10 @@ class ModuleDirectionsTest {
                 .check(OURS);
     }
 
-    /** Central code reads a runtime's properties. ArchUnit cannot see the operands of a comparison, so this reads the sources. */
+    /**
+     * Central code reads a runtime's properties. ArchUnit cannot see the operands of a comparison, so this reads the
+     * sources.
+     */
     @Test
     void nobodyAsksWhichRuntimeThisIs() throws IOException {
         String names = "\"(" + String.join("|", Runtimes.names()) + ")\"";

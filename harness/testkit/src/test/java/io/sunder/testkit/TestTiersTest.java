@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Verifies that every test in the repository belongs to exactly one tier. A unit test ({@code *Test}) without a tag is
- * in the first tier. Every other test needs one tag that {@code pom.xml}, {@code .ci/run} or {@code .ci/nightly} selects.
- * The sources are parsed, since not all modules have been compiled when this test runs.
+ * in the first tier. Every other test needs one tag that {@code pom.xml}, {@code .ci/run} or {@code .ci/nightly}
+ * selects. The sources are parsed, since not all modules have been compiled when this test runs.
  */
 class TestTiersTest {
     private static final Path ROOT = Path.of("../..");

@@ -30,8 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is invalid
- * if a guarantee is violated, and not valid if one is undecided, or was claimed and not checked.
+ * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is
+ * invalid if a guarantee is violated, and not valid if one is undecided, or was claimed and not checked.
  */
 final class GuaranteeTable {
     private static final Gap NO_FETCHES = new Gap("the invariants", "the trace has no fetches of followers");

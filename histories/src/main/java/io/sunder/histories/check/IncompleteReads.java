@@ -1,6 +1,5 @@
 package io.sunder.histories.check;
 
-
 import io.sunder.histories.check.index.FinalReads;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;

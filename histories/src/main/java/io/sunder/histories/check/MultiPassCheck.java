@@ -69,7 +69,9 @@ public final class MultiPassCheck {
      */
     public record Pass(boolean first, Set<String> partitions, long bytes, Set<String> unsentValues) {}
 
-    /** The results of a pass by partition, and the values that were read from its partitions without being sent to them. */
+    /**
+     * The results of a pass by partition, and the values that were read from its partitions without being sent to them.
+     */
     public record PassResult(SortedMap<String, CheckResult> checked, Set<String> unsentValues) {}
 
     private final List<PackedPiece> pieces;
@@ -99,7 +101,8 @@ public final class MultiPassCheck {
         return Runtime.getRuntime().maxMemory() / 2;
     }
     /**
-     * Checks a history in one pass and, if memory runs out, again in several. The parameters are those of {@link #check}.
+     * Checks a history in one pass and, if memory runs out, again in several. The parameters are those of
+     * {@link #check}.
      *
      * @throws OutOfMemoryError if the history does not fit in memory and is not a regular file
      */

@@ -25,7 +25,9 @@ public final class TraceBinding {
         this.history = history;
     }
 
-    /** Returns the trace, which reads as absent if it is damaged or belongs to another run. It is verified on first use. */
+    /**
+     * Returns the trace, which reads as absent if it is damaged or belongs to another run. It is verified on first use.
+     */
     public static TraceFile bind(TraceFile trace, HistoryIndex history) {
         return trace.verifiedBy(new TraceBinding(trace, history)::problem);
     }

@@ -181,7 +181,9 @@ final class UnknownReasons {
                 add(Kind.FAULT_NOT_HEALED, name + " was never healed");
             }
             Kind failure = history.faults().healFailedInCluster(fault) ? Kind.NOT_RECOVERED : Kind.FAULT_FAILED;
-            fault.problem().filter(problem -> !ClusterHealth.explainsFailedHeal(history, fault)).ifPresent(problem -> add(failure, name + " failed: " + problem));
+            fault.problem()
+                    .filter(problem -> !ClusterHealth.explainsFailedHeal(history, fault))
+                    .ifPresent(problem -> add(failure, name + " failed: " + problem));
         }
         history.faults().unmatchedEndErrors().forEach(problem -> add(Kind.FAULT_FAILED, "fault " + problem));
         history.faults().notes().recoveryProblems().forEach(problem -> add(Kind.NOT_RECOVERED, "recovery: " + problem));

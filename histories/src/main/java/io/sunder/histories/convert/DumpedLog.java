@@ -90,7 +90,9 @@ final class DumpedLog extends ClientLog {
         @Override
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
-            if (!begun && (BATCH.matcher(text).matches() || START.matcher(text.strip()).matches())) {
+            if (!begun
+                    && (BATCH.matcher(text).matches()
+                            || START.matcher(text.strip()).matches())) {
                 begun = true;
                 segment = Optional.of(new Segment("", EXCERPT));
                 segments.add(segment.get());

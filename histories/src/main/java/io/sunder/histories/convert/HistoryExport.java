@@ -57,7 +57,9 @@ public final class HistoryExport {
         /** One line per record sent or read; see {@link CsvExport}. */
         CSV;
 
-        /** Returns the format that a file's extension names, as in {@code a.csv} or {@code a.csv.gz}; by default JSONL. */
+        /**
+         * Returns the format that a file's extension names, as in {@code a.csv} or {@code a.csv.gz}; by default JSONL.
+         */
         public static ExportFormat of(Path file) {
             String name = file.toString().toLowerCase(Locale.ROOT).replaceFirst("\\.(gz|zst)$", "");
             return Stream.of(values())

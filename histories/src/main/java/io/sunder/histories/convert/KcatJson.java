@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 
 /**
  * Imports the output of {@code kcat -J}, one record per line:
- * {@code {"topic":"orders","partition":0,"offset":7,"tstype":"create","ts":1700000000001,"broker":1,"key":null,"payload":"x"}}.
+ * {@code
+ * {"topic":"orders","partition":0,"offset":7,"tstype":"create","ts":1700000000001,"broker":1,
+ * "key":null,"payload":"x"}}.
  * Event times are the record timestamps. With {@code -e}, kcat also prints the end offset of each partition.
  */
 final class KcatJson extends ClientLog {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Imports a plain list of values, one per line and without partitions and offsets, which is enough to detect lost and duplicate
- * records. The user specifies whether it lists acknowledged or read values. All reads are assumed to follow all
- * acknowledgements.
+ * Imports a plain list of values, one per line and without partitions and offsets, which is enough to detect lost and
+ * duplicate records. The user specifies whether it lists acknowledged or read values. All reads are assumed to follow
+ * all acknowledgements.
  */
 final class ValueList extends ClientLog {
     static final ValueList ACKNOWLEDGED = new ValueList(

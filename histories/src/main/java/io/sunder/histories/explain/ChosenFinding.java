@@ -1,7 +1,5 @@
 package io.sunder.histories.explain;
 
-import java.util.Comparator;
-import java.util.Optional;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -13,6 +11,8 @@ import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.Role;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,7 +56,9 @@ record ChosenFinding(Verdict verdict, Finding finding) {
         return verdict.leading()
                 .flatMap(first -> Stream.concat(Stream.of(first), verdict.breaches().stream())
                         .filter(found -> found.equals(first)
-                                || (first.kind().isLoss() && found.kind().isLoss() && found.anomalyClass() == first.anomalyClass()))
+                                || (first.kind().isLoss()
+                                        && found.kind().isLoss()
+                                        && found.anomalyClass() == first.anomalyClass()))
                         .max(Comparator.comparingLong(Findings::count)));
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.event.ApplicationEvent;
@@ -12,10 +11,10 @@ import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.RecoveryReport;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
+import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Collects the last fault, node and recovery events up to an event, for a finding that is not about a record. */
 final class ClusterTrace implements HistoryVisitor {
@@ -36,7 +35,7 @@ final class ClusterTrace implements HistoryVisitor {
 
     @Override
     public void nemesis(Event event) {
-        if (event.nemesis().orElse(null) instanceof FaultEvent fault ) {
+        if (event.nemesis().orElse(null) instanceof FaultEvent fault) {
             String name = "fault " + fault.id() + " (" + FaultSummary.describe(fault.f(), fault.targets()) + ")";
             if (fault instanceof FaultEvent.Witnessed seen) {
                 add(event, Kind.WITNESS, "fault " + fault.id() + " has taken effect: " + seen.witness());

@@ -1,19 +1,19 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import java.util.HashSet;
-import java.util.Set;
-import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictJson;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -52,7 +52,8 @@ public record Explanation(
 
     static Explanation withoutRecord(
             Verdict verdict, String partition, List<TimelineEntry> timeline, List<Finding> findings) {
-        return new Explanation(verdict, partition, List.of(), List.of(), timeline, findings, List.of(), Optional.empty());
+        return new Explanation(
+                verdict, partition, List.of(), List.of(), timeline, findings, List.of(), Optional.empty());
     }
 
     /** Returns a copy with messages. */
@@ -116,7 +117,8 @@ public record Explanation(
         AnomalyExample example = finding.example();
         String name = finding.kind().json() + " (" + finding.anomalyClass().json() + ")";
         line(text, "  " + name + ": " + example.explanation());
-        String permission = finding.anomalyClass() == AnomalyClass.VIOLATION ? "only the claim forbids it: " : "allowed: ";
+        String permission =
+                finding.anomalyClass() == AnomalyClass.VIOLATION ? "only the claim forbids it: " : "allowed: ";
         example.clause().filter(printed::add).ifPresent(clause -> line(text, "      " + permission + clause));
         String context = String.join("; ", example.context());
         if (!context.isEmpty() && printed.add(context)) {
@@ -133,7 +135,8 @@ public record Explanation(
      * {@code {"format":"sunder-explain/1","history":"...","events":17,"verdict":"invalid","key":"orders-0",
      * "offsets":[1],"values":[317],"happened":[{"event":3,"time":3000000,"kind":"invoked","text":"..."}],
      * "findings":[{"kind":"lost-write","class":"violation","key":"orders-0","offset":1,"value":317,"events":[3,4,16],
-     * "explanation":"..."}]}}. {@code headline} is the first line of the verdict, and {@code story} has the form of {@code happened}. Times are nanoseconds since start, as in the history.
+     * "explanation":"..."}]}}. {@code headline} is the first line of the verdict, and {@code story} has the form of
+     * {@code happened}. Times are nanoseconds since start, as in the history.
      */
     public String toJson() {
         ObjectNode node = JsonNodeFactory.instance.objectNode();

@@ -1,11 +1,10 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
@@ -51,7 +50,11 @@ final class PollTrace {
         }
     }
 
-    PollTrace(Subject subject, LongFunction<String> describeValue, ClientNames clients, Optional<PartitionFinalRead> finalRead) {
+    PollTrace(
+            Subject subject,
+            LongFunction<String> describeValue,
+            ClientNames clients,
+            Optional<PartitionFinalRead> finalRead) {
         this.clients = clients;
         this.subject = subject;
         this.describeValue = describeValue;
@@ -122,7 +125,11 @@ final class PollTrace {
 
     private void read(Sample sample, Event event, long offset, long value) {
         String aborted = event.type() == EventType.FAIL ? ", in a transaction that aborted" : "";
-        sample.add(clients.consumer(event.process()), event, Kind.READ, "read " + describeValue.apply(value) + " at offset " + offset + aborted);
+        sample.add(
+                clients.consumer(event.process()),
+                event,
+                Kind.READ,
+                "read " + describeValue.apply(value) + " at offset " + offset + aborted);
     }
 
     /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
@@ -131,7 +138,11 @@ final class PollTrace {
             if (offset > position.last && offset < next) {
                 String evidence = describeSkip(position, next, withinPoll);
                 if (!evidence.isEmpty()) {
-                    skips.add(clients.consumer(event.process()), event, Kind.PASSED, "skipped offset " + offset + ": " + evidence);
+                    skips.add(
+                            clients.consumer(event.process()),
+                            event,
+                            Kind.PASSED,
+                            "skipped offset " + offset + ": " + evidence);
                 }
             }
         }

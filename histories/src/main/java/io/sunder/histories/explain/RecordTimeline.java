@@ -1,6 +1,5 @@
 package io.sunder.histories.explain;
 
-
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
@@ -58,7 +57,8 @@ final class RecordTimeline {
         timeline.cluster(trace.stateChanges());
         timeline.replicas();
         timeline.application();
-        timeline.all.removeIf(entry -> entry.time() < timeline.from && (entry.kind() == Kind.END_OFFSET || entry.kind() == Kind.OMITTED));
+        timeline.all.removeIf(entry ->
+                entry.time() < timeline.from && (entry.kind() == Kind.END_OFFSET || entry.kind() == Kind.OMITTED));
         timeline.all.sort(Comparator.comparingLong(TimelineEntry::time)
                 .thenComparingLong(TimelineEntry::event)
                 .thenComparing(TimelineEntry::kind));
@@ -72,8 +72,9 @@ final class RecordTimeline {
                 read.responseEvent(),
                 trace.finalReadTime(),
                 Kind.FINAL_READ,
-                "the final read, by " + historyIndex.clients().consumer(read.process()) + ", starts, and the log end offset is "
-                        + read.targetOffset() + "; " + reach + trace.finalReadValues()));
+                "the final read, by " + historyIndex.clients().consumer(read.process())
+                        + ", starts, and the log end offset is " + read.targetOffset() + "; " + reach
+                        + trace.finalReadValues()));
     }
 
     /** Adds the life cycle of the instances and the record's results, if the record is the input of an application. */
@@ -123,12 +124,13 @@ final class RecordTimeline {
                         + (fault.endTime().isPresent() ? "" : "; it is never healed");
                 sample.add(Event.NEMESIS, fault.beginIndex(), fault.beginTime(), Kind.FAULT, requested);
                 // The effect came about at an unknown time between the request and the witness.
-                fault.witness().ifPresent(witness -> sample.add(
-                        Event.NEMESIS,
-                        fault.witnessEvent().orElse(fault.beginIndex()),
-                        fault.witnessTime().orElse(fault.beginTime()),
-                        Kind.WITNESS,
-                        "fault " + fault.id() + " has taken effect: " + witness));
+                fault.witness()
+                        .ifPresent(witness -> sample.add(
+                                Event.NEMESIS,
+                                fault.witnessEvent().orElse(fault.beginIndex()),
+                                fault.witnessTime().orElse(fault.beginTime()),
+                                Kind.WITNESS,
+                                "fault " + fault.id() + " has taken effect: " + witness));
                 if (fault.endIndex().isPresent()) {
                     long event = fault.endIndex().getAsLong();
                     sample.add(Event.NEMESIS, event, fault.endTime().getAsLong(), Kind.HEAL, name + " is healed");

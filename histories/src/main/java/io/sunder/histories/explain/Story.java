@@ -1,11 +1,11 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.check.timeline.EventIndex;
-import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,11 +28,16 @@ final class Story {
             return List.of();
         }
         List<TimelineEntry> observations = observations(timeline, findings);
-        Optional<TimelineEntry> cause = faultyStep(findings.get(0).example())
-                .or(() -> first(timeline, entry -> entry.kind() == Kind.REPLICA));
+        Optional<TimelineEntry> cause =
+                faultyStep(findings.get(0).example()).or(() -> first(timeline, entry -> entry.kind() == Kind.REPLICA));
         long endNanos = cause.map(TimelineEntry::time)
-                .orElseGet(() -> observations.stream().mapToLong(TimelineEntry::time).max().orElse(Long.MAX_VALUE));
-        long startNanos = observations.isEmpty() ? endNanos : Math.min(endNanos, observations.get(0).time());
+                .orElseGet(() -> observations.stream()
+                        .mapToLong(TimelineEntry::time)
+                        .max()
+                        .orElse(Long.MAX_VALUE));
+        long startNanos = observations.isEmpty()
+                ? endNanos
+                : Math.min(endNanos, observations.get(0).time());
 
         List<TimelineEntry> story = new ArrayList<>(
                 last(MAX_FAULTS, timeline, entry -> entry.kind() == Kind.FAULT && entry.time() <= endNanos));
@@ -41,7 +46,10 @@ final class Story {
         story.addAll(observations);
         cause.ifPresent(story::add);
         consequence(verdict, findings.get(0)).ifPresent(story::add);
-        return story.stream().distinct().sorted(Comparator.comparingLong(TimelineEntry::time)).toList();
+        return story.stream()
+                .distinct()
+                .sorted(Comparator.comparingLong(TimelineEntry::time))
+                .toList();
     }
 
     /** Returns the acknowledgement, and the events that prove the first finding that clients could see. */
@@ -54,7 +62,8 @@ final class Story {
         Optional<TimelineEntry> completion = first(timeline, entry -> entry.kind() == Kind.COMPLETED);
         List<TimelineEntry> all = timeline.stream()
                 .filter(entry -> entry.kind() != Kind.INVOKED && entry.kind() != Kind.OMITTED)
-                .filter(entry -> proof.contains(entry.event()) || completion.filter(entry::equals).isPresent())
+                .filter(entry -> proof.contains(entry.event())
+                        || completion.filter(entry::equals).isPresent())
                 .toList();
         if (all.size() <= MAX_OBSERVATIONS) {
             return all;
@@ -66,7 +75,8 @@ final class Story {
 
     private static Optional<TimelineEntry> faultyStep(AnomalyExample example) {
         long event = example.events().stream().reduce(0L, Math::max);
-        return example.step().map(step -> new TimelineEntry(event, step.timeNanos(), Kind.REPLICA, example.explanation()));
+        return example.step()
+                .map(step -> new TimelineEntry(event, step.timeNanos(), Kind.REPLICA, example.explanation()));
     }
 
     /** Returns the election or the truncation that lost records after a broken invariant. */

@@ -1,12 +1,11 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.ClientNames;
-import io.sunder.histories.check.index.HistoryIndex;
-
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionName;
@@ -90,7 +89,11 @@ final class Trace implements HistoryVisitor {
                 String txn = event.kind() == OperationKind.TXN
                         ? " in a transaction" + (event.sends() == 1 ? "" : " with " + (event.sends() - 1) + " more")
                         : "";
-                sends.add(clients.producer(event.process()), event, Kind.INVOKED, "sends " + describeValue(event.sendValue(i)) + txn);
+                sends.add(
+                        clients.producer(event.process()),
+                        event,
+                        Kind.INVOKED,
+                        "sends " + describeValue(event.sendValue(i)) + txn);
             }
         }
     }
@@ -100,7 +103,11 @@ final class Trace implements HistoryVisitor {
         lastTime = event.time();
         for (int note = 0; note < operation.notes(); note++) {
             boolean txn = operation.kind() == OperationKind.TXN;
-            sends.add(clients.producer(event.process()), event, Kind.COMPLETED, describeOutcome(event, txn, operation.mark(note)));
+            sends.add(
+                    clients.producer(event.process()),
+                    event,
+                    Kind.COMPLETED,
+                    describeOutcome(event, txn, operation.mark(note)));
         }
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
@@ -144,7 +151,10 @@ final class Trace implements HistoryVisitor {
                 endOffsets.add(clients.consumer(event.process()), event, Kind.END_OFFSET, action);
             } else {
                 shortEndOffsets.add(
-                        clients.consumer(event.process()), event, Kind.END_OFFSET, action + ", which does not include offset " + highestOffset);
+                        clients.consumer(event.process()),
+                        event,
+                        Kind.END_OFFSET,
+                        action + ", which does not include offset " + highestOffset);
             }
         }
     }
@@ -167,7 +177,8 @@ final class Trace implements HistoryVisitor {
                 && all.reports().get(new PartitionName(subject.partitionName())) instanceof Leadership entry) {
             String state = describeState(entry);
             if (!state.equals(lastState) && stateChanges.size() < MAX_STATE_CHANGES) {
-                stateChanges.add(new TimelineEntry(event.index(), event.time(), Kind.CLUSTER, subject.partitionName() + " has " + state));
+                stateChanges.add(new TimelineEntry(
+                        event.index(), event.time(), Kind.CLUSTER, subject.partitionName() + " has " + state));
                 lastState = state;
             }
         }

@@ -52,7 +52,8 @@ public record ApplicationContract(List<String> reads, List<Output> outputs) {
     /**
      * One place of results, and what is required of them.
      *
-     * @param writes the topics, of which any may have a result; empty for a sink, which stores its results outside Kafka
+     * @param writes the topics, of which any may have a result; empty for a sink, which stores its results outside
+     *     Kafka
      * @param identicalDuplicates whether the copies of a result must have the same content
      * @param maxDeadLettersPercent the share of the inputs that may become dead letters for any reason; if empty, only
      *     those may that do so without faults

@@ -43,7 +43,9 @@ public final class Claim {
         return settings.applyTo(contract);
     }
 
-    /** Returns whether a field of the contract, such as {@code acks}, is claimed, even with the contract's own value. */
+    /**
+     * Returns whether a field of the contract, such as {@code acks}, is claimed, even with the contract's own value.
+     */
     public boolean hasSetting(String field) {
         return settings.text().containsKey(field);
     }

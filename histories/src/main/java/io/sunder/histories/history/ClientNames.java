@@ -7,8 +7,8 @@ import java.util.Map;
 
 /**
  * The names under which verdicts, explanations and reports refer to clients. A client is named by its client id, as in
- * the protocol trace and in the brokers' logs; a producer has one process for each send in flight, but only one name. If
- * the history has no client id for a process, the name is its role and its number, such as {@code producer 11}.
+ * the protocol trace and in the brokers' logs; a producer has one process for each send in flight, but only one name.
+ * If the history has no client id for a process, the name is its role and its number, such as {@code producer 11}.
  */
 public final class ClientNames {
     /** The start of the client ids of Sunder's own clients, which names omit. */

@@ -24,7 +24,9 @@ public enum Compression {
     /** Maximum window of a zstd frame, as a power of two: 128 MiB, the default limit of the zstd program. */
     static final int ZSTD_WINDOW_LOG = 27;
 
-    /** The JUnit extension uses the zstd-jni of the user's Kafka client. Without one, it writes gzip whatever the name. */
+    /**
+     * The JUnit extension uses the zstd-jni of the user's Kafka client. Without one, it writes gzip whatever the name.
+     */
     private static final boolean HAS_ZSTD = Compression.class.getResource("/com/github/luben/zstd/Zstd.class") != null;
 
     private static final int GZIP_BUFFER = 1 << 16;
@@ -125,8 +127,8 @@ public enum Compression {
 
     /**
      * Decompresses a stream if it starts with known magic bytes. If the compressed data is truncated, as after a
-     * recorder was killed, the stream ends after the last byte that can be decompressed and {@link #truncation()} reports
-     * it.
+     * recorder was killed, the stream ends after the last byte that can be decompressed and {@link #truncation()}
+     * reports it.
      */
     public static final class Decompressed extends InputStream {
         private final PeekStream raw;

@@ -30,7 +30,8 @@ import java.util.Optional;
  *     unknown, any prefix of the log may be deleted
  * @param orderedSends whether a producer writes overlapping sends in the order of their invocation, as Kafka's does
  * @param lifetimes the times before which the log cleaner removes nothing, and producer ids and offsets do not expire
- * @param resetsToEarliest whether a member of a consumer group starts at the log start offset if the group has no offset
+ * @param resetsToEarliest whether a member of a consumer group starts at the log start offset if the group has no
+ *     offset
  * @param deliveryCountLimit the number of delivery attempts after which a share group archives a record
  * @param flushMessages the topic's {@code flush.messages}, at least 1; or {@link #NEVER_FLUSHED}
  */
@@ -237,8 +238,8 @@ public record Contract(
         }
 
         /**
-         * Returns whether {@code retention.bytes} may delete a record that at most this many records and markers follow.
-         * Kafka deletes a segment only if the rest of the log still has that size
+         * Returns whether {@code retention.bytes} may delete a record that at most this many records and markers
+         * follow. Kafka deletes a segment only if the rest of the log still has that size
          * (UnifiedLog.deleteRetentionSizeBreachedSegments).
          */
         public boolean mayDeleteBySize(long maxLaterEntries) {

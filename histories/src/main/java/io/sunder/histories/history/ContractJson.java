@@ -230,8 +230,8 @@ public final class ContractJson {
     }
 
     /**
-     * Converts contract fields, or the {@link #KAFKA_NAMES} of their settings, from text to JSON. A field named {@code TOPIC:FIELD} applies to one topic, and is
-     * returned as {@code {"topics":{"TOPIC":{"FIELD":...}}}}.
+     * Converts contract fields, or the {@link #KAFKA_NAMES} of their settings, from text to JSON. A field named
+     * {@code TOPIC:FIELD} applies to one topic, and is returned as {@code {"topics":{"TOPIC":{"FIELD":...}}}}.
      *
      * @throws IllegalArgumentException if a field is unknown or its value is invalid
      */

@@ -19,7 +19,9 @@ public record PartitionName(String text) {
         return new PartitionName(partition).topic();
     }
 
-    /** Returns the topic, including the number of its {@linkplain TopicIncarnations incarnation} if the name has one. */
+    /**
+     * Returns the topic, including the number of its {@linkplain TopicIncarnations incarnation} if the name has one.
+     */
     public String topic() {
         return text.substring(0, topicLength());
     }

@@ -31,8 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Binds the JSON of evidence to records. Fields and enum constants have their names in kebab case. Unknown fields are
  * ignored, and no value is converted to another type.
  *
- * <p>A field is required unless it is an optional, is {@link OmittedIfEmpty}, or has JSON as the {@code defaultValue} of
- * its {@code JsonProperty}. Only an optional may be null.
+ * <p>A field is required unless it is an optional, is {@link OmittedIfEmpty}, or has JSON as the {@code defaultValue}
+ * of its {@code JsonProperty}. Only an optional may be null.
  */
 public final class StrictJson {
     /** Marks a component that is absent from the JSON if it is false or an empty list. */
@@ -42,8 +42,8 @@ public final class StrictJson {
     public @interface OmittedIfEmpty {}
 
     /**
-     * Marks a record that occurs so often that it is written as the array of its components. It must have only its canonical
-     * constructor. An object is read as well.
+     * Marks a record that occurs so often that it is written as the array of its components. It must have only its
+     * canonical constructor. An object is read as well.
      */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Row {}

@@ -5,8 +5,8 @@ import io.sunder.histories.history.event.ObserverEvent;
 import java.util.List;
 
 /**
- * The start of the final read of the partitions that external clients wrote to. External clients are those that record no
- * operations, so that only the trace shows their writes. A {@link FinalBatches} event follows for each partition.
+ * The start of the final read of the partitions that external clients wrote to. External clients are those that record
+ * no operations, so that only the trace shows their writes. A {@link FinalBatches} event follows for each partition.
  *
  * @param workloadTopics the topics that Sunder's own clients write to
  * @param ownClientPrefix the start of the client ids of Sunder's own producers; empty if they may have any id

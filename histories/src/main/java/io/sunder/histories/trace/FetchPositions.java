@@ -77,7 +77,10 @@ public final class FetchPositions extends AbstractList<Position> implements Rand
         return index.getOrDefault(partition, -1);
     }
 
-    /** Returns the positions after an incremental request. A partition that is both forgotten and changed moves to the end. */
+    /**
+     * Returns the positions after an incremental request. A partition that is both forgotten and changed moves to the
+     * end.
+     */
     public FetchPositions after(List<Position> changed, List<String> forgotten) {
         Position[] next = Arrays.copyOf(positions, positions.length + changed.size());
         int size = positions.length;

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param api the API of the message; empty for a change of the metadata
  * @param partition empty if the event concerns no partition
  * @param error the error of a response, or else of its partition; {@value MessageBody#NO_ERROR} without one
- * @param nodes the ids of the nodes and {@linkplain InstanceNames instances} that take part; a role is absent if another
- *     client has it, or no node
+ * @param nodes the ids of the nodes and {@linkplain InstanceNames instances} that take part; a role is absent if
+ *     another client has it, or no node
  */
 public record ProtocolEvent(Kind kind, String api, String partition, String error, Map<Role, Integer> nodes) {
     public ProtocolEvent {

@@ -9,8 +9,8 @@ public final class ShareFetchApi {
     /**
      * A ShareFetch request.
      *
-     * @param partitions the partitions that the request names. It also fetches those that earlier requests have added to
-     *     the member's share session
+     * @param partitions the partitions that the request names. It also fetches those that earlier requests have added
+     *     to the member's share session
      */
     public record Request(String group, String member, List<Partition> partitions) implements MessageBody.RequestBody {
         @Override

@@ -19,9 +19,9 @@ import java.util.Optional;
 /**
  * The kinds of anomaly that the checkers detect, in the order in which reports list them.
  *
- * <p>A kind describes an observation. It breaks one {@link Guarantee}. Whether it is a violation depends on the contract; see
- * {@link AnomalyClass}. The {@code G} names follow Adya, "Weak Consistency" (1999). {@code docs/reference/anomalies.md}
- * lists the class of each kind under each contract.
+ * <p>A kind describes an observation. It breaks one {@link Guarantee}. Whether it is a violation depends on the
+ * contract; see {@link AnomalyClass}. The {@code G} names follow Adya, "Weak Consistency" (1999).
+ * {@code docs/reference/anomalies.md} lists the class of each kind under each contract.
  */
 public enum AnomalyKind implements AnomalySelector {
     PREMATURE_COMMIT(
@@ -298,7 +298,9 @@ public enum AnomalyKind implements AnomalySelector {
         return subject == Subject.NODE;
     }
 
-    /** Returns whether this kind describes the results of an application. Each of its examples stands for one extent. */
+    /**
+     * Returns whether this kind describes the results of an application. Each of its examples stands for one extent.
+     */
     public boolean concernsApplication() {
         return subject == Subject.APPLICATION;
     }
@@ -323,7 +325,10 @@ public enum AnomalyKind implements AnomalySelector {
         NOTE,
         /** A clause of the contract allows the anomaly. It would be a violation under a stricter contract. */
         ALLOWED,
-        /** The anomaly is a violation unless something happened that the history does not record. The verdict is unknown. */
+        /**
+         * The anomaly is a violation unless something happened that the history does not record. The verdict is
+         * unknown.
+         */
         UNDECIDED,
         /** The anomaly violates a guarantee of the contract. */
         VIOLATION;

@@ -105,7 +105,10 @@ public record ApplicationSummary(
                 + outputs.stream().map(OutputCounts::describe).collect(Collectors.joining(", "));
     }
 
-    /** Returns what the user should know besides the verdict: a timeout that it rests on, the exits of each instance, and uncommitted input. */
+    /**
+     * Returns what the user should know besides the verdict: a timeout that it rests on, the exits of each instance,
+     * and uncommitted input.
+     */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         timeoutMs.ifPresent(ms ->

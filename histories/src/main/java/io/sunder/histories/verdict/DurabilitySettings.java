@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The effective settings that decide whether a record survives a failure. A list has several values, in ascending order,
- * if topics, producers or runs differ, or if a setting was changed. It is empty if the history does not say.
+ * The effective settings that decide whether a record survives a failure. A list has several values, in ascending
+ * order, if topics, producers or runs differ, or if a setting was changed. It is empty if the history does not say.
  *
  * @param smallestIsr the size of the smallest ISR with which a record was acknowledged, if one was observed
  */

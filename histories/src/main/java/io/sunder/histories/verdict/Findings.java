@@ -39,7 +39,9 @@ public record Findings(
         long contextSampleSize,
         List<AnomalyExample> examples,
         List<Extent> extents) {
-    /** Broken invariants come first, by time, since the others may follow from them. Then by kind, most severe first. */
+    /**
+     * Broken invariants come first, by time, since the others may follow from them. Then by kind, most severe first.
+     */
     private static final Comparator<Findings> REPORT_ORDER = Comparator.comparingLong(Findings::firstFaultyStep)
             .thenComparing(Findings::kind)
             .thenComparing(Findings::anomalyClass, Comparator.reverseOrder())
@@ -148,8 +150,10 @@ public record Findings(
         }
     }
 
-    /** Returns the number of anomalies that are omitted if at most {@code shown} examples are displayed. The examples of an
-     * application stand for all of its anomalies, so only examples can be omitted. */
+    /**
+     * Returns the number of anomalies that are omitted if at most {@code shown} examples are displayed. The examples of
+     * an application stand for all of its anomalies, so only examples can be omitted.
+     */
     public long omitted(int shown) {
         return (kind.concernsApplication() ? examples.size() : count) - Math.min(shown, examples.size());
     }

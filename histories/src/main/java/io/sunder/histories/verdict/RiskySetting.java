@@ -42,7 +42,9 @@ public record RiskySetting(Kind kind, List<String> clients, List<String> topics)
         topics = List.copyOf(topics);
     }
 
-    /** Returns a text such as {@code acks=1 (instance-1 on invoices): a leader change can lose acknowledged records}. */
+    /**
+     * Returns a text such as {@code acks=1 (instance-1 on invoices): a leader change can lose acknowledged records}.
+     */
     public String describe() {
         return kind.setting + " (" + listed(clients) + " on " + listed(topics) + "): " + kind.risk;
     }

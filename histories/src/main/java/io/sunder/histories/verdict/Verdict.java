@@ -162,8 +162,9 @@ public record Verdict(
     }
 
     /**
-     * The periods in which a partition acknowledged no send, and its longest read delay. A window starts with an attempt, or with the previous
-     * acknowledgement if other sends are in flight, and ends with the next acknowledgement.
+     * The periods in which a partition acknowledged no send, and its longest read delay. A window starts with an
+     * attempt, or with the previous acknowledgement if other sends are in flight, and ends with the next
+     * acknowledgement.
      *
      * @param longestMs the length of the longest window in milliseconds, even if it is not listed
      * @param windows the windows longer than {@link Verdict#unavailableLimitMs()}, by time
@@ -220,12 +221,13 @@ public record Verdict(
     }
 
     /**
-     * Describes an extent in one line. If it has only a part of the lost records, the line also has their total, so that
-     * the part is not taken for the whole loss.
+     * Describes an extent in one line. If it has only a part of the lost records, the line also has their total, so
+     * that the part is not taken for the whole loss.
      */
     public String describe(Findings found, Extent extent) {
         long lost = guarantees.records().lost();
-        boolean partial = found.kind().isAcknowledgedLoss() && found.role() != Findings.Role.NORMAL && extent.count() < lost;
+        boolean partial =
+                found.kind().isAcknowledgedLoss() && found.role() != Findings.Role.NORMAL && extent.count() < lost;
         return partial ? extent.asPartOfLoss(lost) : extent.headline(found.kind());
     }
 
@@ -259,7 +261,9 @@ public record Verdict(
                 .toList();
     }
 
-    /** Returns the findings that the headline begins with: a violation, or else an allowed loss or allowed duplicates. */
+    /**
+     * Returns the findings that the headline begins with: a violation, or else an allowed loss or allowed duplicates.
+     */
     public Optional<Findings> leading() {
         Comparator<Findings> order = Comparator.comparing(Findings::anomalyClass)
                 .reversed()
@@ -271,7 +275,9 @@ public record Verdict(
                 .min(order);
     }
 
-    /** Returns the violation with the earliest faulty step: a broken invariant, or an application's explained anomaly. */
+    /**
+     * Returns the violation with the earliest faulty step: a broken invariant, or an application's explained anomaly.
+     */
     public Optional<Finding> cause() {
         return violations().stream()
                 .flatMap(Findings::each)

@@ -32,7 +32,9 @@ public final class VerdictJson {
 
     private VerdictJson() {}
 
-    /** Returns the verdict of a run that was stopped before its check. It has none of the fields that need the history. */
+    /**
+     * Returns the verdict of a run that was stopped before its check. It has none of the fields that need the history.
+     */
     public static String provisional(String reason) {
         ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
@@ -185,7 +187,8 @@ public final class VerdictJson {
             node.put("not-shown", findings.omitted(findings.examples().size()));
         }
         findings.extents()
-                .forEach(extent -> extent(node.withArrayProperty("extents").addObject(), extent, verdict.describe(findings, extent)));
+                .forEach(extent -> extent(
+                        node.withArrayProperty("extents").addObject(), extent, verdict.describe(findings, extent)));
         ArrayNode examples = node.putArray("examples");
         findings.examples().forEach(example -> example(examples.addObject(), example));
     }

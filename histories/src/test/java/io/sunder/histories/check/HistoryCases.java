@@ -26,7 +26,10 @@ abstract class HistoryCases {
         return HistoryText.write(directory, history);
     }
 
-    /** Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition lookup. */
+    /**
+     * Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition
+     * lookup.
+     */
     Verdict verdict(String history) {
         Path file = write(history);
         Verdict verdict = HistoryCheck.check(file);

@@ -386,7 +386,10 @@ class ProgressTest {
                 check(stall.replace("@30s", fenced).replaceAll("8: read.*\\n", "")));
     }
 
-    /** Checks 20 rounds with a send and a request. The last request completes as {@code last}, and the others as {@code usual}. */
+    /**
+     * Checks 20 rounds with a send and a request. The last request completes as {@code last}, and the others as
+     * {@code usual}.
+     */
     private String checkRequests(String request, String usual, String last) throws Exception {
         String round = """
                 'time':#0000000000,'process':1,'type':'invoke','f':'send','value':[['send','a',#]]

@@ -1,7 +1,5 @@
 package io.sunder.histories.check;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import static io.sunder.histories.history.EventType.INFO;
 import static io.sunder.histories.history.EventType.INVOKE;
 import static io.sunder.histories.history.EventType.OK;
@@ -17,6 +15,8 @@ import io.sunder.histories.history.event.QuorumEvent.MetadataRead;
 import io.sunder.histories.history.event.QuorumEvent.MetadataRecovery;
 import io.sunder.histories.history.event.QuorumEvent.MetadataWrite;
 import io.sunder.histories.notation.HistoryText;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -93,7 +93,8 @@ class QuorumHealthTest {
     @Test
     void aViolationOfItsOwnNodeExplainsWhyAFaultCouldNotBeHealed() throws IOException {
         String violation = line(new CommittedVoterSet(5, List.of(102, 103))) + create(1, INVOKE, OK);
-        String fault = "nemesis: shuffle-voters f1 begin controller-%d\n%snemesis: shuffle-voters f1 end controller-%1$d ! stuck\n";
+        String fault =
+                "nemesis: shuffle-voters f1 begin controller-%d\n%snemesis: shuffle-voters f1 end controller-%1$d ! stuck\n";
 
         assertFalse(reportsTheFailedHeal(fault.formatted(101, violation)));
         assertTrue(reportsTheFailedHeal(fault.formatted(102, violation)));
@@ -102,7 +103,8 @@ class QuorumHealthTest {
 
     private boolean reportsTheFailedHeal(String history) throws IOException {
         Path file = HistoryText.write(directory, history);
-        Files.writeString(file, Files.readString(file).replace("\"error\":", "\"error-source\":\"cluster\",\"error\":"));
+        Files.writeString(
+                file, Files.readString(file).replace("\"error\":", "\"error-source\":\"cluster\",\"error\":"));
         return HistoryCheck.check(file).unknownMessages().stream().anyMatch(message -> message.endsWith("stuck"));
     }
 

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** A removal explains a missing record only on a replica that can have served the read, and that did not keep the record. */
+/**
+ * A removal explains a missing record only on a replica that can have served the read, and that did not keep the
+ * record.
+ */
 class RefutedCleanupTest extends HistoryCases {
     private static final String SENDS = """
             controller: a 1 epoch=0 isr=1,2,3

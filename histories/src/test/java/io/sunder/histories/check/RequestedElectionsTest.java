@@ -14,7 +14,9 @@ class RequestedElectionsTest extends HistoryCases {
     private static final String CLEAN = "controller: a 3 epoch=0 isr=1,3\ncontroller: a 3 epoch=0 isr=1,3\n" + UNCLEAN;
     private static final String UNCHANGED = "controller: a 3 epoch=0 isr=3\n";
 
-    /** Broker 1 succeeds broker 3 in {@code before}, and commits a record that the unclean election of broker 2 loses. */
+    /**
+     * Broker 1 succeeds broker 3 in {@code before}, and commits a record that the unclean election of broker 2 loses.
+     */
     private static String history(String before, String during, String after) {
         return """
                 header min-insync-replicas=1

@@ -66,7 +66,9 @@ class RestoredLogsTest extends HistoryCases {
         expectOutcome(Outcome.INVALID, history.formatted("", read + "\n2: read a 1=21"));
     }
 
-    /** Broker 1 never fetches from broker 2, and so keeps its uncommitted record. Compaction removes that in the end. */
+    /**
+     * Broker 1 never fetches from broker 2, and so keeps its uncommitted record. Compaction removes that in the end.
+     */
     @Test
     void aRestoredRecordNeedNotStayUntilTheFinalRead() {
         String history = """

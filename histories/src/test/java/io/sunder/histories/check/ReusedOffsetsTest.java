@@ -129,7 +129,9 @@ class ReusedOffsetsTest extends HistoryCases {
                         """));
     }
 
-    /** The ISR change that completes a reassignment can also elect a leader, from which the new member has not fetched. */
+    /**
+     * The ISR change that completes a reassignment can also elect a leader, from which the new member has not fetched.
+     */
     @TestFactory
     Stream<DynamicTest> membersThatJoinWithAnElection() {
         String history = """

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the evidence that lets a share group pass offset 0, which no member received. The delivery count limit is 3. */
+/**
+ * Tests the evidence that lets a share group pass offset 0, which no member received. The delivery count limit is 3.
+ */
 class ShareArchivingTest extends HistoryCases {
     private static final String HISTORY = """
             header assignment=share delivery-count-limit=3

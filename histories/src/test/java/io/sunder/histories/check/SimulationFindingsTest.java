@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** False alarms that the simulation of the built-in broker found, each with a similar history that is a real anomaly. */
+/**
+ * False alarms that the simulation of the built-in broker found, each with a similar history that is a real anomaly.
+ */
 class SimulationFindingsTest extends HistoryCases {
     @Test
     void aLeaderCountsAnOldIsrUntilItLearnsOfTheNewOne() {

@@ -6,7 +6,9 @@ import static io.sunder.histories.check.HistoryFragments.finalRead;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** The last stable offset stops only at the first record of a transaction that may be open, or at the log start offset. */
+/**
+ * The last stable offset stops only at the first record of a transaction that may be open, or at the log start offset.
+ */
 class StableOffsetsTest extends HistoryCases {
     private static final String HEADER = "header\ncontroller: a 1 epoch=0 isr=1,2,3\n";
 

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 
 /** A truncation may remove the marker of a transaction, but not one that precedes a surviving record. */
 class TruncatedMarkersTest extends HistoryCases {
-    /** The election may remove everything from the marker at offset 4 on. An early read shows the first transaction closed. */
+    /**
+     * The election may remove everything from the marker at offset 4 on. An early read shows the first transaction
+     * closed.
+     */
     private static String history(String before, String after) {
         return """
                 header unclean-leader-election=true min-insync-replicas=1

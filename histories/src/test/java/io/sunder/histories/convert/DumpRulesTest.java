@@ -110,7 +110,11 @@ class DumpRulesTest {
         assertEquals(OUT_OF_ORDER, check(twoBatches().idempotent(2, 3).idempotent(3, 4)));
         assertEquals(OUT_OF_ORDER, check(twoBatches().sequence(0).plain(2)));
         assertEquals(OUT_OF_ORDER, check(twoBatches().producerEpoch(1).idempotent(2, 2)));
-        assertEquals("valid", check(dump("/d/stock-0", 1L << 31).idempotent(1L << 31, Integer.MAX_VALUE).idempotent((1L << 31) + 1, 0)));
+        assertEquals(
+                "valid",
+                check(dump("/d/stock-0", 1L << 31)
+                        .idempotent(1L << 31, Integer.MAX_VALUE)
+                        .idempotent((1L << 31) + 1, 0)));
         assertEquals("valid", check(dump("/d/stock-0", 9).idempotent(9, 7).idempotent(10, 8)));
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * 1: txn a 10                              the same as a transaction
  * 1: begin a 10 | b 11 | poll              invokes a transaction of several micro-operations
  * 1: commit a 10 @ 5 | b 11 @ ? | poll a 3=7 4=8, b 0=1     it committed; also as commit[42] with commit-invoked
- * 1: abort | 1: doubt | 1: doubt a 10 @ 5 | b 11            it aborted; its outcome is unknown, with the returned offsets
+ * 1: abort | 1: doubt | 1: doubt a 10 @ 5 | b 11            it aborted; its outcome is unknown, with the offsets
  * 1: whole a 10 @ 5 | poll                 both: begin and commit
  * 2: poll                                  then 2: ok a 0=10 1=11, b 3=7 | 2: ok | 2: fail | 2: info
  * 2: read a 0=10 1=11, b 3=7               both: poll and ok; ?=10 without an offset

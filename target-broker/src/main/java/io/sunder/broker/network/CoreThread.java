@@ -42,7 +42,8 @@ public final class CoreThread implements Executor, AutoCloseable {
     /**
      * Creates the thread without starting it.
      *
-     * @param onFatalError called with an exception that left the state machine in an unknown state; the thread then exits
+     * @param onFatalError called with an exception that left the state machine in an unknown state; the thread then
+     *     exits
      */
     public CoreThread(String name, Machine machine, Consumer<Throwable> onFatalError) {
         this.machine = machine;

@@ -49,7 +49,9 @@ final class RequestFuzzer {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Sends the requests, checks that the broker still serves after each round, and returns the number of responses. */
+    /**
+     * Sends the requests, checks that the broker still serves after each round, and returns the number of responses.
+     */
     int run(int requests) throws IOException, InterruptedException {
         List<ApiVersion> apis = List.copyOf(((ApiVersionsResponse) client.send(new ApiVersionsRequestData(), 0))
                 .data()

@@ -95,7 +95,9 @@ final class SimObserver {
         }
     }
 
-    /** Returns whether the rows show the current state. The harness does not end a run before they show the recovery. */
+    /**
+     * Returns whether the rows show the current state. The harness does not end a run before they show the recovery.
+     */
     boolean caughtUp() {
         Optional<View> current = world.state().map(View::of);
         return switch (evidence) {

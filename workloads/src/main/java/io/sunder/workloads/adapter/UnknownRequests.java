@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out whether a client program lacks a request. The protocol has no code for that, but it requires an error for an
- * unknown request. A program lacks a request if it responds to it exactly as to one that does not exist.
+ * Finds out whether a client program lacks a request. The protocol has no code for that, but it requires an error for
+ * an unknown request. A program lacks a request if it responds to it exactly as to one that does not exist.
  */
 final class UnknownRequests {
     /** A request that no program implements. */

@@ -27,7 +27,9 @@ public sealed interface ComparedContent {
         }
     }
 
-    /** Some parts of a value in JSON. A value that has none of them is compared entirely, so that none goes unchecked. */
+    /**
+     * Some parts of a value in JSON. A value that has none of them is compared entirely, so that none goes unchecked.
+     */
     record Paths(List<JsonPath> paths) implements ComparedContent {
         public Paths {
             paths = List.copyOf(paths);

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 /**
  * The definition of one stream of input: what its records contain, and how they reach the application.
  *
- * @param id where a record of a file has an id of its own, if not in the same place as a result; for input that is sent,
- *     where the response has the id that the application assigned
+ * @param id where a record of a file has an id of its own, if not in the same place as a result; for input that is
+ *     sent, where the response has the id that the application assigned
  * @param repeatedPercent the share of the records that repeat an earlier one, as after a retry of their sender
  */
 public record Input(Source source, Destination destination, Optional<IdLocation> id, int repeatedPercent) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The input of an application. Records are numbered from 1, and the topics take turns. A record depends only on the seed
- * and its number. These placeholders are replaced in its key, value and headers:
+ * The input of an application. Records are numbered from 1, and the topics take turns. A record depends only on the
+ * seed and its number. These placeholders are replaced in its key, value and headers:
  *
  * <ul>
  * <li>{@code {id}}: the number, which is unique among all topics

@@ -34,7 +34,9 @@ final class JsonText {
         return parse(text).map(JsonText::canonical).orElse(text);
     }
 
-    /** Returns the canonical form. A string at the top has no quotes, so the ids {@code 7} and {@code "7"} are equal. */
+    /**
+     * Returns the canonical form. A string at the top has no quotes, so the ids {@code 7} and {@code "7"} are equal.
+     */
     static String canonical(JsonNode node) {
         return node.isString() ? node.stringValue() : nested(node);
     }

@@ -13,9 +13,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts between text and the bytes in topics. A user's command can take part: it reads one JSON object for each record,
- * with {@code topic}, {@code key}, {@code value} and {@code headers}, and prints one with the {@code key} or the {@code
- * value} that it has converted. Bytes are in Base64.
+ * Converts between text and the bytes in topics. A user's command can take part: it reads one JSON object for each
+ * record, with {@code topic}, {@code key}, {@code value} and {@code headers}, and prints one with the {@code key} or
+ * the {@code value} that it has converted. Bytes are in Base64.
  */
 public final class RecordCodec {
     /** An input, and its record without a timestamp. */
@@ -35,8 +35,8 @@ public final class RecordCodec {
     }
 
     /**
-     * Returns the record to write, in the partition that Kafka's default partitioner chooses. Records without a key go to
-     * each partition in turn. It has neither a timestamp nor a stamp.
+     * Returns the record to write, in the partition that Kafka's default partitioner chooses. Records without a key go
+     * to each partition in turn. It has neither a timestamp nor a stamp.
      *
      * @param printed what the command of {@code encode} has printed for it, if there is one
      * @throws IllegalArgumentException with a message for the user, if the text or that line is malformed

@@ -36,8 +36,8 @@ public final class ResultIds {
     }
 
     /**
-     * Returns a record of a topic without a declared form, such as a dead letter, as a result with the number of its input.
-     * That is looked for where the input has it, and then in some places. Returns empty if it is not found.
+     * Returns a record of a topic without a declared form, such as a dead letter, as a result with the number of its
+     * input. That is looked for where the input has it, and then in some places. Returns empty if it is not found.
      */
     public static Optional<ApplicationResult> traced(
             StoredRecord record, List<IdLocation> places, List<Input> inputs, InputRecords input) {

@@ -15,7 +15,9 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes single records in transactions that it aborts. They are failed transactions of the history. Not thread-safe. */
+/**
+ * Writes single records in transactions that it aborts. They are failed transactions of the history. Not thread-safe.
+ */
 public final class AbortingProducer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AbortingProducer.class);
 
@@ -30,7 +32,10 @@ public final class AbortingProducer implements AutoCloseable {
         this.process = recording.newProcess();
     }
 
-    /** Writes a record that stands for a value, and aborts. After a failure, the next call or the broker's timeout aborts it. */
+    /**
+     * Writes a record that stands for a value, and aborts. After a failure, the next call or the broker's timeout
+     * aborts it.
+     */
     public void write(int partition, long value, ProducerRecord<byte[], byte[]> message) throws InterruptedException {
         RecordedTransaction recorded =
                 new RecordedTransaction(false).send(recording.records().name(partition), value, null);

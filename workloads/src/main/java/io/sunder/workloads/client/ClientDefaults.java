@@ -42,8 +42,8 @@ import org.apache.kafka.common.config.ConfigDef;
  * <p>Consumers: {@code isolation.level=read_committed}, and no group or auto-commit, since they assign their
  * partitions. With {@code auto.offset.reset=none}, an out-of-range offset or a detected truncation fails the poll, and
  * the consumer restarts from the beginning as a new process. A silent reset would look like offsets that go backwards
- * ({@code earliest}) or skip ({@code latest}). {@code default.api.timeout.ms=4000} bounds commits and end-offset requests, and
- * {@code fetch.max.wait.ms=250} is below the request timeout.
+ * ({@code earliest}) or skip ({@code latest}). {@code default.api.timeout.ms=4000} bounds commits and end-offset
+ * requests, and {@code fetch.max.wait.ms=250} is below the request timeout.
  *
  * <p>Group members: {@code auto.offset.reset=earliest}, since a new group has no position and a member may legally lose
  * one. {@code session.timeout.ms=6000} (45000) is the minimum that brokers accept; with

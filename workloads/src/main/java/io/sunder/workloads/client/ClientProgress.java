@@ -101,7 +101,9 @@ public final class ClientProgress {
         return client;
     }
 
-    /** Records the outcome of a request that a group repeats. A failed one is pending until one of its kind succeeds. */
+    /**
+     * Records the outcome of a request that a group repeats. A failed one is pending until one of its kind succeeds.
+     */
     void requestCompleted(OperationKind kind, boolean succeeded) {
         if (succeeded) {
             failing.remove(kind);
@@ -116,7 +118,9 @@ public final class ClientProgress {
         }
     }
 
-    /** Starts tracking. Earlier advances do not count, and no client has to advance in the {@code absent} partitions. */
+    /**
+     * Starts tracking. Earlier advances do not count, and no client has to advance in the {@code absent} partitions.
+     */
     public void start(Collection<String> absent) {
         written.clear();
         clients.forEach(client -> client.done.clear());

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks which of a run's partitions exist, and their names in the history. A fault may add partitions while the clients
- * are running, and recreate a topic while they are closed. Thread-safe.
+ * Tracks which of a run's partitions exist, and their names in the history. A fault may add partitions while the
+ * clients are running, and recreate a topic while they are closed. Thread-safe.
  */
 public final class CurrentPartitions {
     private final Set<String> absent = ConcurrentHashMap.newKeySet();

@@ -134,8 +134,8 @@ final class GroupMembership implements ConsumerRebalanceListener {
     }
 
     /**
-     * Converts uncommitted ranges to the offsets of a commit. Without the leader epoch (KIP-320), the next owner may fetch
-     * from a deposed leader, find the offset out of range, and reset its position.
+     * Converts uncommitted ranges to the offsets of a commit. Without the leader epoch (KIP-320), the next owner may
+     * fetch from a deposed leader, find the offset out of range, and reset its position.
      */
     static Map<TopicPartition, OffsetAndMetadata> offsets(Map<TopicPartition, Delivered> uncommitted) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells Sunder's input from the records that an application writes to the same topic. The application may copy all
- * headers, so the stamp is a checksum of the value and the timestamp of the one record that it belongs to. It may even write
- * an exact copy, as a retry. In a topic that it writes to, only the first record with a stamp is therefore Sunder's, and a
- * duplicate that a broker adds there goes unnoticed. Thread-safe.
+ * headers, so the stamp is a checksum of the value and the timestamp of the one record that it belongs to. It may even
+ * write an exact copy, as a retry. In a topic that it writes to, only the first record with a stamp is therefore
+ * Sunder's, and a duplicate that a broker adds there goes unnoticed. Thread-safe.
  */
 public final class InputStamp {
     private static final String HEADER = "sunder-stamp";
@@ -35,7 +35,10 @@ public final class InputStamp {
         partitions.put(number, partition);
     }
 
-    /** Returns whether a stamped record is the application's copy of an input. Readers must see offsets in ascending order. */
+    /**
+     * Returns whether a stamped record is the application's copy of an input. Readers must see offsets in ascending
+     * order.
+     */
     boolean isCopy(String partition, long offset, long number) {
         boolean original =
                 partition.equals(partitions.get(number)) && firstOffsets.merge(number, offset, Math::min) == offset;

@@ -6,9 +6,9 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payloads of the workload's values. A payload starts with the eight big-endian bytes of its value. Pseudorandom bytes
- * follow, and the rest repeats the value, so it compresses to about the random share. The value determines the size and
- * every byte, so mixed, torn or flipped bytes are not mistaken for a value that was sent.
+ * The payloads of the workload's values. A payload starts with the eight big-endian bytes of its value. Pseudorandom
+ * bytes follow, and the rest repeats the value, so it compresses to about the random share. The value determines the
+ * size and every byte, so mixed, torn or flipped bytes are not mistaken for a value that was sent.
  *
  * @param minBytes at least 8
  * @param maxBytes inclusive; the sizes are distributed uniformly

@@ -3,9 +3,9 @@ package io.sunder.workloads.client;
 import java.time.Duration;
 
 /**
- * How much less often Sunder polls in a run with many partitions. Kafka's clients and its admin requests do work for every
- * partition on each poll, so at the usual rates they would take the CPU from the nodes. The protocol trace still has every
- * step of every partition.
+ * How much less often Sunder polls in a run with many partitions. Kafka's clients and its admin requests do work for
+ * every partition on each poll, so at the usual rates they would take the CPU from the nodes. The protocol trace still
+ * has every step of every partition.
  *
  * @param slowdown 1 for fewer than 400 partitions, and 1 more for each further 200
  */

@@ -1,6 +1,5 @@
 package io.sunder.workloads.client;
 
-import org.apache.kafka.clients.CommonClientConfigs;
 import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -155,7 +155,8 @@ public final class RecordedClients {
         String clientId = id("aborter");
         return new AbortingProducer(
                 () -> kafka.producer(
-                        ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)), recording.ofClient(clientId));
+                        ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)),
+                recording.ofClient(clientId));
     }
 
     /** Opens a transactional producer and a consumer for a new group, which neither of them joins. */
@@ -204,13 +205,18 @@ public final class RecordedClients {
 
     /** Opens a consumer that can join the workload's share group. */
     public RecordedShareConsumer shareConsumer() {
-        Map<String, Object> properties = ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties);
-        return new RecordedShareConsumer(kafka.shareConsumer(properties), ClientDefaults.group(consumerProperties), recordingOf(properties));
+        Map<String, Object> properties =
+                ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties);
+        return new RecordedShareConsumer(
+                kafka.shareConsumer(properties), ClientDefaults.group(consumerProperties), recordingOf(properties));
     }
 
     private RecordedConsumer recorded(Map<String, Object> properties, WorkloadRecords read) {
         return new RecordedConsumer(
-                kafka.consumer(properties), recordingOf(properties), read, ClientDefaults.apiTimeout(consumerProperties));
+                kafka.consumer(properties),
+                recordingOf(properties),
+                read,
+                ClientDefaults.apiTimeout(consumerProperties));
     }
 
     private Recording recordingOf(Map<String, Object> properties) {

@@ -1,11 +1,11 @@
 package io.sunder.workloads.client;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.PolledRecords;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -118,7 +118,9 @@ public abstract class RecordedReader {
         }
         received.nextOffsets().forEach((partition, next) -> {
             Long before = positions.put(partition, next.offset());
-            if (before != null && next.offset() > before && !received.partitions().contains(partition)) {
+            if (before != null
+                    && next.offset() > before
+                    && !received.partitions().contains(partition)) {
                 polled.advancedTo(records.name(partition), next.offset());
                 client.ifPresent(owner -> owner.advanced(records.name(partition)));
             }

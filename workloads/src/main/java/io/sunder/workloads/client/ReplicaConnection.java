@@ -104,7 +104,10 @@ public class ReplicaConnection implements Closeable {
         }
     }
 
-    /** Returns the replica's log start offset, or empty if the broker refuses. The debugging id makes a follower respond. */
+    /**
+     * Returns the replica's log start offset, or empty if the broker refuses. The debugging id makes a follower
+     * respond.
+     */
     public OptionalLong logStartOffset(TopicPartition partition) throws IOException {
         var query = new ListOffsetsPartition()
                 .setPartitionIndex(partition.partition())

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkloadRecords {
     /**
-     * The maximum size of a record in the log, excluding its value: 61 bytes for a batch of its own, 21 for the record's
-     * fields, 12 for its key, and 64 for the framing of a compression codec. A transaction marker is smaller.
+     * The maximum size of a record in the log, excluding its value: 61 bytes for a batch of its own, 21 for the
+     * record's fields, 12 for its key, and 64 for the framing of a compression codec. A transaction marker is smaller.
      */
     public static final int MAX_OVERHEAD_BYTES = 158;
 

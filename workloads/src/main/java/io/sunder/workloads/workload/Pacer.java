@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * The schedule on which the senders of a run take their permits. Thread-safe.
  *
  * <p>In an open loop, the n-th permit is due at n / rate, however late the earlier ones were taken. A send counts its
- * latency from then, which avoids coordinated omission (Gil Tene, "How NOT to Measure Latency"; wrk2). In a closed loop,
- * unused permits expire, so that a recovering cluster sees the configured rate rather than a burst.
+ * latency from then, which avoids coordinated omission (Gil Tene, "How NOT to Measure Latency"; wrk2). In a closed
+ * loop, unused permits expire, so that a recovering cluster sees the configured rate rather than a burst.
  */
 final class Pacer {
     /** The period for which the permits of a closed loop accumulate. It compensates for coarse sleep times. */
@@ -46,8 +46,8 @@ final class Pacer {
     /**
      * Takes a permit if one is due.
      *
-     * @return the nanoseconds until the next permit if there is none. Otherwise zero or, in an open loop, the negated time
-     *     since the permit was due
+     * @return the nanoseconds until the next permit if there is none. Otherwise zero or, in an open loop, the negated
+     *     time since the permit was due
      */
     long tryTake() {
         if (paused) {

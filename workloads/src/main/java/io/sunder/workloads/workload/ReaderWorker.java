@@ -15,7 +15,8 @@ import org.apache.kafka.common.errors.WakeupException;
 
 /**
  * Reads repeatedly until it is stopped. After a fatal error, the consumer is recorded as crashed and replaced by a new
- * consumer and process, which starts from the beginning. So is a consumer whose assignment lacks partitions that were added.
+ * consumer and process, which starts from the beginning. So is a consumer whose assignment lacks partitions that were
+ * added.
  */
 final class ReaderWorker<R extends RecordedReader> implements Runnable {
 

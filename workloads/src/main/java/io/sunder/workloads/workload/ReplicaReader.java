@@ -39,7 +39,10 @@ final class ReplicaReader implements Runnable {
     private static final long OVERLAP = 200;
     /** The maximum number of offsets of a log in a periodic read. */
     static final long MAX_PERIODIC_OFFSETS = 10_000;
-    /** This many records make an event of about 20 MB, or 45 MB if all are transactional. The history reader accepts 64 MB. */
+    /**
+     * This many records make an event of about 20 MB, or 45 MB if all are transactional. The history reader accepts 64
+     * MB.
+     */
     static final long MAX_FINAL_OFFSETS = 1_000_000;
     /** Bounds the read of a log whose fetches make almost no progress. */
     private static final int MAX_FETCHES = 100_000;
@@ -144,8 +147,9 @@ final class ReplicaReader implements Runnable {
     }
 
     /**
-     * Reads a log that may be compacted until two reads agree. Between two fetches of one read, the cleaner may remove a
-     * value together with its tombstone, or a transaction with its marker, and the read would then have only the former.
+     * Reads a log that may be compacted until two reads agree. Between two fetches of one read, the cleaner may remove
+     * a value together with its tombstone, or a transaction with its marker, and the read would then have only the
+     * former.
      */
     private Optional<String> snapshot(int index, ReplicaLogRead read) throws IOException {
         ReplicaLogRead previous = new ReplicaLogRead(broker);

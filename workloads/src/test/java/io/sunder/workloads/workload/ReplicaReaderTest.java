@@ -39,7 +39,9 @@ class ReplicaReaderTest {
     private final WorkloadRecords records = ScriptedConsumer.records(2);
     private RecordedRun run;
 
-    /** A broker whose log of {@code orders-0} holds value 100 + n at offset n, in batches of one, epoch 1 from offset 2. */
+    /**
+     * A broker whose log of {@code orders-0} holds value 100 + n at offset n, in batches of one, epoch 1 from offset 2.
+     */
     private final class Log extends ReplicaConnection {
         private final List<Long> asked = new ArrayList<>();
         private final List<TransactionEntry> transactions = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.cli.option.SimilarCommands;
-import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.cli.history.BaselineCommand;
 import io.sunder.harness.cli.history.CheckCommand;
 import io.sunder.harness.cli.history.ExplainCommand;
@@ -13,6 +11,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.HelpLayout;
 import io.sunder.harness.cli.option.ScriptGuard;
+import io.sunder.harness.cli.option.SimilarCommands;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.setup.CompletionCommand;
 import io.sunder.harness.cli.setup.DoctorCommand;
@@ -22,6 +21,7 @@ import io.sunder.harness.cli.setup.InitCommand;
 import io.sunder.harness.cli.setup.ListCommand;
 import io.sunder.harness.cli.setup.SchemasCommand;
 import io.sunder.harness.io.files.CacheDirectory;
+import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunProvenance;
 import io.sunder.harness.search.trial.UsageException;
@@ -287,7 +287,8 @@ public final class Main implements Runnable {
         CommandLine line = error.getCommandLine();
         System.err.println("sunder: " + error.getMessage());
         List<String> similar = error instanceof UnmatchedArgumentException unmatched
-                ? SimilarCommands.to(unmatched.getUnmatched().get(0), commandLine().getCommandSpec())
+                ? SimilarCommands.to(
+                        unmatched.getUnmatched().get(0), commandLine().getCommandSpec())
                 : List.of();
         if (!similar.isEmpty()) {
             System.err.println("  did you mean " + Suggestion.quoted(similar, "or") + "?");

@@ -180,8 +180,8 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not record
-     * the runtime and link engine of an earlier run, which only a replay uses.
+     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not
+     * record the runtime and link engine of an earlier run, which only a replay uses.
      */
     private boolean describes(String text, Scenario effective) {
         try {

@@ -129,7 +129,9 @@ final class ShrinkCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there. */
+    /**
+     * Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there.
+     */
     private static int conclude(
             ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> onRealNodes, Console console) {
         console.print("");

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks each kind of HTML page with axe-core. The pages are those of a simulated campaign with a violation and an allowed loss. */
+/**
+ * Checks each kind of HTML page with axe-core. The pages are those of a simulated campaign with a violation and an
+ * allowed loss.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("browser")
 class AccessibilityIT {

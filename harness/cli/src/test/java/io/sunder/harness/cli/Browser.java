@@ -136,7 +136,10 @@ final class Browser implements AutoCloseable {
                 .perform();
     }
 
-    /** Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs or views. */
+    /**
+     * Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs or
+     * views.
+     */
     List<String> accessibilityViolations(int width) {
         driver.executeScript(HtmlTemplates.resource("/axe.min.js"));
         List<String> violations = new ArrayList<>();

@@ -96,9 +96,11 @@ class HistoryCommandsTest {
 
     @Test
     void logsAloneAreReportedButNeverValid() throws IOException {
-        String quiet = file("server.log.2026-11-02-09", "[2026-11-02 09:10:00,000] INFO [Cache id=1] Nothing happened\n");
-        String follower = "[2026-11-02 10:00:23,000] INFO [Broker id=1] Follower pay-0 starts at leader epoch 1 from offset"
-                + " 240 with partition epoch 1 and high watermark 233.\n";
+        String quiet =
+                file("server.log.2026-11-02-09", "[2026-11-02 09:10:00,000] INFO [Cache id=1] Nothing happened\n");
+        String follower =
+                "[2026-11-02 10:00:23,000] INFO [Broker id=1] Follower pay-0 starts at leader epoch 1 from offset"
+                        + " 240 with partition epoch 1 and high watermark 233.\n";
         String cut = "[2026-11-02 10:00:24,000] INFO [UnifiedLog partition=pay-0, dir=/d] Truncating to offset 104\n";
         Path page = folder.resolve("logs.html");
 

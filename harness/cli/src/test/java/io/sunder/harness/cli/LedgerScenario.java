@@ -17,7 +17,9 @@ final class LedgerScenario {
 
     private LedgerScenario() {}
 
-    /** Writes the scenario, and simulates it. {@code more} is YAML that continues the workload, and then the scenario. */
+    /**
+     * Writes the scenario, and simulates it. {@code more} is YAML that continues the workload, and then the scenario.
+     */
     static Ended simulate(Path folder, String mode, String more) throws IOException, InterruptedException {
         write(folder, "command: " + command(mode), more);
         return SunderProcess.run(folder, Duration.ofMinutes(10), "run", FILE, "--runtime=simulation");

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("features")
 class TieredStorageIT {
-    /** A valid verdict implies the witnesses of both faults of the remote store, and a read from it after their heals. */
+    /**
+     * A valid verdict implies the witnesses of both faults of the remote store, and a read from it after their heals.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"simulation", "process"})
     void anEmptyFollowerRebuildsItsStateFromTheRemoteStore(String runtime, @TempDir Path folder)

@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records the {@link CrashPoint}s of an application from the start of the schedule, and stops an instance at one of them.
- * A simulation reports the writes to sockets and to {@code SUNDER_DATA}. Otherwise, the links report the requests to
- * Kafka and to the services. Thread-safe.
+ * Records the {@link CrashPoint}s of an application from the start of the schedule, and stops an instance at one of
+ * them. A simulation reports the writes to sockets and to {@code SUNDER_DATA}. Otherwise, the links report the requests
+ * to Kafka and to the services. Thread-safe.
  */
 public final class CrashPointLog {
 

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * An address that the source code of a program names, such as {@code localhost:9092}. Each connection continues on a link
- * of the instance that opened it.
+ * An address that the source code of a program names, such as {@code localhost:9092}. Each connection continues on a
+ * link of the instance that opened it.
  */
 final class FixedAddress implements AutoCloseable {
     private final List<TcpRelay> relays = new ArrayList<>();

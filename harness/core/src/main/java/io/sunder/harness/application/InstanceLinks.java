@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The links from each instance to each broker and service. They lead to the brokers' direct listeners and not through the clients'
- * links, so each message passes exactly one link. They replace the addresses that the brokers advertise by their own,
- * or by those of their {@link TlsGateway}s. Their engine runs in this process, also if the cluster is in containers.
+ * The links from each instance to each broker and service. They lead to the brokers' direct listeners and not through
+ * the clients' links, so each message passes exactly one link. They replace the addresses that the brokers advertise by
+ * their own, or by those of their {@link TlsGateway}s. Their engine runs in this process, also if the cluster is in
+ * containers.
  */
 public final class InstanceLinks implements AutoCloseable {
     private final BrokerCluster cluster;

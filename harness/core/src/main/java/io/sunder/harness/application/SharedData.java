@@ -70,8 +70,8 @@ public final class SharedData {
     }
 
     /**
-     * Returns the variables of a command that reads the programs' files. Its directory has a new copy of the volume, and
-     * links to the entries on this machine.
+     * Returns the variables of a command that reads the programs' files. Its directory has a new copy of the volume,
+     * and links to the entries on this machine.
      *
      * @throws ClusterException if both parts have an entry, since either would lack some results
      */

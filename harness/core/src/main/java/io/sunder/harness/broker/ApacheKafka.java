@@ -233,7 +233,9 @@ public sealed interface ApacheKafka extends JvmTarget {
             return !version.endsWith("-SNAPSHOT");
         }
 
-        /** Throws {@link ClusterException} if a node has logged another version, as it does in another release's image. */
+        /**
+         * Throws {@link ClusterException} if a node has logged another version, as it does in another release's image.
+         */
         public void requireVersion(String logged, String node) {
             if (!matches(logged)) {
                 throw new ClusterException(describeMismatch(logged, node));
@@ -259,7 +261,9 @@ public sealed interface ApacheKafka extends JvmTarget {
                     : version;
         }
 
-        /** Returns {@code 4.0.2} for {@code 8.0.2-ccs}. The patch number is kept, so two targets never share a build. */
+        /**
+         * Returns {@code 4.0.2} for {@code 8.0.2-ccs}. The patch number is kept, so two targets never share a build.
+         */
         private static String releaseOf(String actual) {
             Matcher parts = CONFLUENT.matcher(actual);
             return parts.matches()

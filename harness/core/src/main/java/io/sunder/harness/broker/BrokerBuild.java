@@ -12,7 +12,8 @@ final class BrokerBuild {
     private BrokerBuild() {}
 
     /**
-     * Builds the broker if its sources have changed. Does nothing in a release, or if the launcher did not start this JVM.
+     * Builds the broker if its sources have changed. Does nothing in a release, or if the launcher did not start this
+     * JVM.
      *
      * @throws ClusterException if the build fails
      */

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * Reads the names of the settings that a build of Kafka and its plug-ins define: the string constants of the classes
  * that use {@code ConfigDef}. The classes are not loaded, because checking a scenario must not execute its target.
  *
- * <p>Kafka computes some names at run time, such as {@code log.retention.ms}. Those of the default version are therefore
- * always included, and so is the broker's name of each topic setting that the default version lacks.
+ * <p>Kafka computes some names at run time, such as {@code log.retention.ms}. Those of the default version are
+ * therefore always included, and so is the broker's name of each topic setting that the default version lacks.
  */
 final class DefinedSettings {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(\\.[a-z0-9]+)+");

@@ -55,8 +55,8 @@ public final class KafkaValues {
     }
 
     /**
-     * Returns Kafka's error if a value has the wrong type for a topic setting, or is none of its choices. Numeric ranges
-     * are not checked, because they differ between versions.
+     * Returns Kafka's error if a value has the wrong type for a topic setting, or is none of its choices. Numeric
+     * ranges are not checked, because they differ between versions.
      */
     public Optional<String> topicProblem(String name, String value) {
         Optional<String> definition = TOPIC_TYPES.getOrDefault(name, Optional.empty());
@@ -83,7 +83,9 @@ public final class KafkaValues {
         return version.isEmpty() || isOlderThan("4.0") ? MIN_METADATA_LEVEL_OF_3 : MIN_METADATA_LEVEL_OF_4;
     }
 
-    /** Returns the highest level of {@code metadata.version} of a version that has only static quorums; otherwise empty. */
+    /**
+     * Returns the highest level of {@code metadata.version} of a version that has only static quorums; otherwise empty.
+     */
     public OptionalInt staticMetadataLevel() {
         return isOlderThan("3.9") ? maxMetadataLevel() : OptionalInt.empty();
     }

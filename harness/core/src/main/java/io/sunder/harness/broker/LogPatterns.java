@@ -44,7 +44,9 @@ public record LogPatterns(
             "Attempting to recover abandoned future log for"
                     + " (?<partition>\\S+) at .*?logEndOffset=(?<to>\\d{1,18})\\) and removing .*logEndOffset=(?<from>\\d{1,18})");
 
-    /** Like {@link #PROMOTION}, with both logs in one log directory, so that it fails. Has the group {@code partition}. */
+    /**
+     * Like {@link #PROMOTION}, with both logs in one log directory, so that it fails. Has the group {@code partition}.
+     */
     public static final Pattern BLOCKED_PROMOTION =
             Pattern.compile("Attempting to recover abandoned future log for (?<partition>\\S+) at"
                     + " Log\\(dir=(?<log>.*?)\\.\\w+-future, .* and removing Log\\(dir=\\k<log>, ");
@@ -53,7 +55,9 @@ public record LogPatterns(
     public static final Pattern BEGUN_MOVE =
             Pattern.compile("Created log for partition (?<partition>[\\w.-]+) in .*-future with properties");
 
-    /** At the end of a move, Kafka replaces a log with its future log. The groups are {@code partition} and {@code leo}. */
+    /**
+     * At the end of a move, Kafka replaces a log with its future log. The groups are {@code partition} and {@code leo}.
+     */
     public static final Pattern COMPLETED_MOVE = Pattern.compile(
             "Attempting to replace current log .*logEndOffset=(?<leo>\\d{1,18})\\) for (?<partition>[\\w.-]+)");
 
@@ -67,7 +71,10 @@ public record LogPatterns(
             Pattern.compile("Finished unloading (?:metadata for )?(?<partition>__consumer_offsets-\\d+)"
                     + " (?:with|for coordinator) epoch OptionalInt\\[(?<epoch>\\d{1,9})\\]");
 
-    /** A leader applies an AlterPartition response. The groups are {@code partition} and {@code epoch}, the partition epoch. */
+    /**
+     * A leader applies an AlterPartition response. The groups are {@code partition} and {@code epoch}, the partition
+     * epoch.
+     */
     public static final Pattern ALTERED_ISR = Pattern.compile(
             "\\[Partition (?<partition>[\\w.-]+) broker=\\d+\\] ISR updated to .* version updated to (?<epoch>\\d{1,9})");
 

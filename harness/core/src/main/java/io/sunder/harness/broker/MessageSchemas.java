@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the schemas of a build of Kafka from its generated message classes. They are loaded in isolation, and only their
- * static initializers and constructors run.
+ * Reads the schemas of a build of Kafka from its generated message classes. They are loaded in isolation, and only
+ * their static initializers and constructors run.
  */
 final class MessageSchemas {
 

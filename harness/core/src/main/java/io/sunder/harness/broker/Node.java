@@ -58,7 +58,9 @@ public record Node(int id, Role role, String name) {
         this(id, role, role.label() + "-" + id);
     }
 
-    /** Returns the id in a text such as {@code 2}, {@code broker-2} or {@code controller-101}; empty for other texts. */
+    /**
+     * Returns the id in a text such as {@code 2}, {@code broker-2} or {@code controller-101}; empty for other texts.
+     */
     public static OptionalInt idOf(String text) {
         Matcher name = NAME.matcher(text.strip());
         if (!name.matches()) {

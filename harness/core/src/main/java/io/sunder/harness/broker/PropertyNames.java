@@ -86,7 +86,9 @@ public final class PropertyNames {
                 || (typed.size() > 1 && isReorderedOrLacksOneWord(typed, known));
     }
 
-    /** A different first letter suggests another product's prefix, such as {@code my.io.threads}, and allows one edit. */
+    /**
+     * A different first letter suggests another product's prefix, such as {@code my.io.threads}, and allows one edit.
+     */
     private static boolean differsInLetters(String typed, String known) {
         return EDITS.apply(typed, known) <= (typed.regionMatches(0, known, 0, 1) ? MAX_EDITS : 1);
     }

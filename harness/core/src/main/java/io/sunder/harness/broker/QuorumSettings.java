@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The settings with which a Kafka node finds the controllers. A scenario names them by id, since it knows no addresses. */
+/**
+ * The settings with which a Kafka node finds the controllers. A scenario names them by id, since it knows no addresses.
+ */
 public final class QuorumSettings {
     /** The controllers that a node contacts while it knows no leader. By default, all. */
     public static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";

@@ -70,7 +70,9 @@ public record Security(Tls tls, Sasl sasl) {
         }
     }
 
-    /** Returns whether a listener uses TLS. The direct one never does, so that the links of applications can read it. */
+    /**
+     * Returns whether a listener uses TLS. The direct one never does, so that the links of applications can read it.
+     */
     public boolean encrypts(Purpose listener) {
         return (listener == Purpose.CLIENT && tls != Tls.NONE) || (listener == Purpose.INTERNAL && tls == Tls.ALL);
     }
@@ -137,7 +139,9 @@ public record Security(Tls tls, Sasl sasl) {
         return properties;
     }
 
-    /** Returns the arguments of {@code kafka-storage format} that create SCRAM users. The node resolves the variables. */
+    /**
+     * Returns the arguments of {@code kafka-storage format} that create SCRAM users. The node resolves the variables.
+     */
     public List<String> formatArguments() {
         return Stream.of(User.values())
                 .filter(any -> sasl != Sasl.NONE && sasl != Sasl.PLAIN)

@@ -105,8 +105,8 @@ public record Topology(Map<Node, List<Port>> ports, boolean oneProcess, boolean 
 
     /**
      * Returns the ports of {@code to} that {@code from} connects to. Controllers never connect to brokers, because
-     * brokers fetch the metadata log and send the heartbeats. Services open no connections. A combined node opens all its
-     * connections as a broker, and also has a link to its own controller.
+     * brokers fetch the metadata log and send the heartbeats. Services open no connections. A combined node opens all
+     * its connections as a broker, and also has a link to its own controller.
      */
     public List<Port> between(Node from, Node to) {
         boolean connects = from.role() != Node.Role.SERVICE

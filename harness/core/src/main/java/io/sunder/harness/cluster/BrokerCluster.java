@@ -260,7 +260,9 @@ public abstract class BrokerCluster implements AutoCloseable {
         return new Readiness(awaited, () -> target().checkReady(members, broker -> directEndpoint(broker.id())));
     }
 
-    /** Returns the process or container that runs a node, so that the caller can kill, pause or otherwise control it. */
+    /**
+     * Returns the process or container that runs a node, so that the caller can kill, pause or otherwise control it.
+     */
     public ClusterNode node(int id) {
         ClusterNode node = nodes.get(nodesInSameProcess(id).get(0));
         if (node == null) {

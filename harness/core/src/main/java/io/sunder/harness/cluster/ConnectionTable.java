@@ -163,7 +163,10 @@ public final class ConnectionTable {
         return new InetSocketAddress(Addresses.fromBytes(bytes.array()), port);
     }
 
-    /** The status of lsof is the same after a failure as without matches, so it must find a socket that is known to exist. */
+    /**
+     * The status of lsof is the same after a failure as without matches, so it must find a socket that is known to
+     * exist.
+     */
     private static Map<Long, List<TcpConnection>> fromLsof(Set<Long> pids) throws IOException {
         long self = ProcessHandle.current().pid();
         String list = Stream.concat(Stream.of(self), pids.stream())

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies that the nodes of a cluster communicate only through the link mesh. ProxiedLink faults would not affect any other
- * connection.
+ * Verifies that the nodes of a cluster communicate only through the link mesh. ProxiedLink faults would not affect any
+ * other connection.
  *
  * <p>Node i may connect to a link {@code i>j} and to itself, but not to any other address of its cluster or directly to
  * another node. Connections to external services, such as a metrics server, are ignored.

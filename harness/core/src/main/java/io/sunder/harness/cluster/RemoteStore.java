@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The remote store that Sunder provides for tiered storage (KIP-405): Kafka's {@code LocalTieredStorage}, in a directory
- * that all brokers share. No fault damages its files. A cluster has it if it enables tiered storage without naming a
- * plug-in of its own.
+ * The remote store that Sunder provides for tiered storage (KIP-405): Kafka's {@code LocalTieredStorage}, in a
+ * directory that all brokers share. No fault damages its files. A cluster has it if it enables tiered storage without
+ * naming a plug-in of its own.
  */
 public final class RemoteStore {
     /** The node property that enables tiered storage. */

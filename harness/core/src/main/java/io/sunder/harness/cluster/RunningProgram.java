@@ -33,7 +33,10 @@ public interface RunningProgram {
     /** Kills all remaining processes, waits for them to exit, and releases the program's resources. */
     void kill();
 
-    /** The machine on which programs run. Methods throw {@link io.sunder.harness.io.files.ClusterException} if they fail. */
+    /**
+     * The machine on which programs run. Methods throw {@link io.sunder.harness.io.files.ClusterException} if they
+     * fail.
+     */
     interface Host {
         /** Starts a shell command with further variables, and appends its output to a log. */
         RunningProgram start(String name, String command, Path directory, Map<String, String> variables, Path log);
@@ -44,10 +47,15 @@ public interface RunningProgram {
         /** Returns the established connections of some {@link #processes}. */
         List<TcpConnection> connections(Set<Long> processes);
 
-        /** Does work that involves the real machine, such as running a command. It gets each path as the machine sees it. */
+        /**
+         * Does work that involves the real machine, such as running a command. It gets each path as the machine sees
+         * it.
+         */
         <T> T outside(Work<T> work) throws InterruptedException;
 
-        /** Reports the effects of the programs that start from now on, and returns false if the host cannot see them. */
+        /**
+         * Reports the effects of the programs that start from now on, and returns false if the host cannot see them.
+         */
         boolean observe(EffectObserver observer);
 
         /** Returns the scheduler of the programs that are started with a name, if they are simulated. */

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A self-signed certificate and its private key, created by the JDK's {@code keytool}. Clients trust it as their CA. */
+/**
+ * A self-signed certificate and its private key, created by the JDK's {@code keytool}. Clients trust it as their CA.
+ */
 public final class ServerCertificate {
     private static final String ALIAS = "broker";
 
@@ -31,7 +33,10 @@ public final class ServerCertificate {
         context.init(keys.getKeyManagers(), null, null);
     }
 
-    /** Creates a certificate for host names and IP addresses. It is valid for ten years back and ahead, for clock faults. */
+    /**
+     * Creates a certificate for host names and IP addresses. It is valid for ten years back and ahead, for clock
+     * faults.
+     */
     static ServerCertificate generate(Collection<String> hosts) {
         String password = Credentials.newPassword();
         String names = hosts.stream()

@@ -46,8 +46,8 @@ public interface Administrator {
     Map<String, Long> highWatermarks(Collection<String> partitions);
 
     /**
-     * Deletes each partition's records below an offset. A timeout is not an error, because a leader that has deleted its
-     * records still waits for its followers. Fails only if every partition rejects the request.
+     * Deletes each partition's records below an offset. A timeout is not an error, because a leader that has deleted
+     * its records still waits for its followers. Fails only if every partition rejects the request.
      */
     void deleteRecords(Map<String, Long> beforeOffsets);
 

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * Something that a scenario does with the user's rights, beyond starting released brokers and clients inside its run
  * directory. {@code Privileges} finds them.
  *
- * @param origin the place in the scenario, such as {@code fault f1}. A fault names only the place within itself, or none.
+ * @param origin the place in the scenario, such as {@code fault f1}. A fault names only the place within itself, or
+ *     none.
  * @param detail the command, path, image, setting or address
  */
 public record Privilege(Kind kind, String origin, String detail) {
@@ -42,7 +43,10 @@ public record Privilege(Kind kind, String origin, String detail) {
                         .toList();
     }
 
-    /** Returns the privilege of a setting or variable. What looks like a secret may be code, so its masking is pointed out. */
+    /**
+     * Returns the privilege of a setting or variable. What looks like a secret may be code, so its masking is pointed
+     * out.
+     */
     public static Privilege ofSetting(String origin, String name, String value) {
         String shown = SecretSettings.masked(Map.of(name, value)).get(name);
         return new Privilege(

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client of one of Sunder's engines. It uses the Toxiproxy client for proxies, and plain HTTP for counters and toxics. */
+/**
+ * A client of one of Sunder's engines. It uses the Toxiproxy client for proxies, and plain HTTP for counters and
+ * toxics.
+ */
 final class EngineApi {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -62,7 +65,10 @@ final class EngineApi {
         return inProcess.isPresent();
     }
 
-    /** Routes a proxy's connections through a real Toxiproxy's address, and returns the address that they must return to. */
+    /**
+     * Routes a proxy's connections through a real Toxiproxy's address, and returns the address that they must return
+     * to.
+     */
     String takeDetour(String proxy, String via) throws IOException {
         return JSON.readTree(require(send("POST", "proxies/" + proxy + "/detour", JSON.writeValueAsString(via))))
                 .asString();
@@ -120,7 +126,9 @@ final class EngineApi {
 
     private record ApiResponse(int statusCode, String body) {}
 
-    /** Uses the same HTTP client as the Toxiproxy client. It has no threads of its own, so it also runs in a simulation. */
+    /**
+     * Uses the same HTTP client as the Toxiproxy client. It has no threads of its own, so it also runs in a simulation.
+     */
     private ApiResponse send(String method, String path, String body) throws IOException {
         HttpURLConnection http =
                 (HttpURLConnection) address.root().resolve(path).toURL().openConnection(Proxy.NO_PROXY);

@@ -41,7 +41,9 @@ public sealed interface LinkEffect
         return false;
     }
 
-    /** Returns the toxic with which the engine measures this effect if a real Toxiproxy injects it. Empty if none can. */
+    /**
+     * Returns the toxic with which the engine measures this effect if a real Toxiproxy injects it. Empty if none can.
+     */
     default Optional<LinkToxic> observer(Direction direction) {
         return LinkToxic.observer(Map.of("forwards_nothing", forwardsNothing()));
     }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  * Identifies a directed link. Written as {@code 2>1} for broker 2 to broker 1, {@code 2>101} for broker 2 to controller
  * 101, and {@code client>1} for clients to broker 1.
  *
- * @param from the connecting side: a node id, {@code client} or {@code instance-N}; letters, digits, {@code _}, {@code .}, {@code -}
+ * @param from the connecting side: a node id, {@code client} or {@code instance-N}; letters, digits, {@code _},
+ *     {@code .}, {@code -}
  * @param to the id of the accepting node
  */
 public record LinkId(String from, String to) implements Comparable<LinkId> {

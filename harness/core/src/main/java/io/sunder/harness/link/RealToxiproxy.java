@@ -24,8 +24,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
 
 /**
- * A Toxiproxy server, which injects the faults on bytes. Sunder's engine sends the connections of each link through one of
- * its proxies. Thread-safe.
+ * A Toxiproxy server, which injects the faults on bytes. Sunder's engine sends the connections of each link through one
+ * of its proxies. Thread-safe.
  *
  * @param api the address of its API, as the harness reaches it
  * @param host its address, as the engines reach it
@@ -103,9 +103,10 @@ public record RealToxiproxy(InetSocketAddress api, InetAddress host, String pref
 
         /**
          * Removes the named toxics if they exist. Toxiproxy 2.12 loses track of a half-closed connection if a toxic is
-         * removed while a later one holds its bytes, and crashes when the next is added. So a toxic that is not the last
-         * of its stream is only switched off, and is removed together with the later ones. No bytes pass a timeout toxic,
-         * and only its removal closes the connections. The caller must not change the proxy's toxics concurrently.
+         * removed while a later one holds its bytes, and crashes when the next is added. So a toxic that is not the
+         * last of its stream is only switched off, and is removed together with the later ones. No bytes pass a timeout
+         * toxic, and only its removal closes the connections. The caller must not change the proxy's toxics
+         * concurrently.
          */
         void remove(Set<String> names) throws IOException {
             call(() -> {

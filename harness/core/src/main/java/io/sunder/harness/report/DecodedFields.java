@@ -11,7 +11,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The decoded fields of a message or a metadata change, as JSON text of a bounded size, with the names of the trace file. */
+/**
+ * The decoded fields of a message or a metadata change, as JSON text of a bounded size, with the names of the trace
+ * file.
+ */
 final class DecodedFields {
     /** Of a longer list of batches or transactions, only this many are kept at either end. */
     private static final int KEPT_AT_EACH_END = 3;

@@ -1,6 +1,5 @@
 package io.sunder.harness.report;
 
-import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.ProduceApi;
@@ -9,6 +8,7 @@ import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
+import io.sunder.histories.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -47,7 +47,9 @@ public final class HtmlTemplates {
                 .execute(all);
     }
 
-    /** Returns the name of a result's colour in page.css. A valid result is amber if it has lost or duplicated records. */
+    /**
+     * Returns the name of a result's colour in page.css. A valid result is amber if it has lost or duplicated records.
+     */
     public static String tone(String result, boolean damaged) {
         return damaged && result.equals("valid") ? "allowed" : result;
     }

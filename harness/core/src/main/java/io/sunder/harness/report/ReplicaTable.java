@@ -107,9 +107,9 @@ record ReplicaTable(String key, boolean open, List<TableColumn> columns, List<Br
     }
 
     /**
-     * Returns the report of the epoch that the truncating broker was in. The time of the leader's election cannot decide
-     * this, because a follower may enter an epoch before its leader, or still be in an earlier one. Only if the broker
-     * has reported no epoch, the last one of any broker is used.
+     * Returns the report of the epoch that the truncating broker was in. The time of the leader's election cannot
+     * decide this, because a follower may enter an epoch before its leader, or still be in an earlier one. Only if the
+     * broker has reported no epoch, the last one of any broker is used.
      */
     private static Optional<ReplicaReport> epochOf(LogTruncation truncation, List<ReplicaReport> reports) {
         Cause cause = truncation.cause();

@@ -114,7 +114,8 @@ final class ReportRecords {
         for (int note = 0; note < operation.notes(); note++) {
             Trace trace = byPartition.get(operation.partition(note)).get(operation.mark(note));
             if (trace != null) {
-                trace.completed = new Step("", event.time(), offset(event, operation.partition(note), operation.mark(note)));
+                trace.completed =
+                        new Step("", event.time(), offset(event, operation.partition(note), operation.mark(note)));
                 trace.outcome = event.type().json() + (operation.kind() == OperationKind.TXN ? "-txn" : "");
                 trace.error = event.error()
                         .map(error -> error.substring(0, Math.min(MAX_ERROR_CHARS, error.length())))
@@ -125,7 +126,8 @@ final class ReportRecords {
             for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
                 Trace trace = byPartition.get(event.groupPartition(group)).get(event.recordValue(i));
                 if (trace != null) {
-                    trace.lastRead = new Step(index.clients().consumer(event.process()), event.time(), event.recordOffset(i));
+                    trace.lastRead =
+                            new Step(index.clients().consumer(event.process()), event.time(), event.recordOffset(i));
                     trace.firstRead = trace.reads++ == 0 ? trace.lastRead : trace.firstRead;
                 }
             }

@@ -203,8 +203,9 @@ final class ReportSeries implements HistoryVisitor {
     }
 
     /**
-     * Returns the observed states of a partition, or an empty list if it is not drawn. The brokers' metadata lags behind
-     * the controller and skips states, so it is used only for epochs after the controller's last known one. Without either, the added logs are used.
+     * Returns the observed states of a partition, or an empty list if it is not drawn. The brokers' metadata lags
+     * behind the controller and skips states, so it is used only for epochs after the controller's last known one.
+     * Without either, the added logs are used.
      */
     List<LeaderState> states(String name) {
         PartitionSeries partition = partitions.get(name);

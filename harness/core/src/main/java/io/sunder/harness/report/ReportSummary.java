@@ -1,9 +1,9 @@
 package io.sunder.harness.report;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
 import static io.sunder.harness.report.HtmlTemplates.counted;
 import static io.sunder.harness.report.ReportSeries.ms;
 
+import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.diagnosis.bug.Fact;

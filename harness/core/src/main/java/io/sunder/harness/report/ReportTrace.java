@@ -49,8 +49,7 @@ final class ReportTrace {
                 .flatMap(fault -> Stream.of(fault.beginNanos(), fault.endNanos().orElse(fault.beginNanos())))
                 .toList();
         return new ReportTrace(
-                new SequenceDiagram(
-                        DiagramFinding.all(verdict), faultNanos, partitions, SequenceDiagram.BUDGET),
+                new SequenceDiagram(DiagramFinding.all(verdict), faultNanos, partitions, SequenceDiagram.BUDGET),
                 new FollowerFetching(partitions, endNanos));
     }
 

@@ -275,7 +275,12 @@ public final class RunReport {
         var evidence = evidence()
                 .filter(found -> found.kind().guarantee() == result.guarantee())
                 .map(found -> Map.of(
-                        "found", found, "extents", extents(verdict, found), "open", found.anomalyClass() != AnomalyClass.NOTE));
+                        "found",
+                        found,
+                        "extents",
+                        extents(verdict, found),
+                        "open",
+                        found.anomalyClass() != AnomalyClass.NOTE));
         return Map.of(
                 "result",
                 result,
@@ -331,7 +336,11 @@ public final class RunReport {
     /** The findings of one kind for run.js. */
     record FindingsView(String kind, String grade, boolean loss, List<ExtentView> extents) {
         FindingsView(Verdict verdict, Findings found) {
-            this(found.kind().json(), found.anomalyClass().json(), found.kind().isLoss(), RunReport.extents(verdict, found));
+            this(
+                    found.kind().json(),
+                    found.anomalyClass().json(),
+                    found.kind().isLoss(),
+                    RunReport.extents(verdict, found));
         }
     }
 
@@ -443,7 +452,9 @@ public final class RunReport {
         verdict.cause()
                 .flatMap(cause -> cause.example().step())
                 .ifPresent(step -> data.put("cause", ms(step.timeNanos())));
-        data.put("findings", findings.stream().map(found -> new FindingsView(verdict, found)).toList());
+        data.put(
+                "findings",
+                findings.stream().map(found -> new FindingsView(verdict, found)).toList());
         data.put("records", records.json());
         double[] moments = allExtents().limit(100).mapToDouble(ExtentView::at).toArray();
         data.put("lines", ReportLogs.lines(run, logs, moments, omissions::add));

@@ -284,7 +284,10 @@ final class SequenceDiagram {
         return json;
     }
 
-    /** Returns the partition of the faulty step. An application's finding names its input, but the step may write the output. */
+    /**
+     * Returns the partition of the faulty step. An application's finding names its input, but the step may write the
+     * output.
+     */
     private String partitionOf(DiagramFinding finding, List<TraceMessage> steps) {
         return steps.stream()
                 .filter(message ->

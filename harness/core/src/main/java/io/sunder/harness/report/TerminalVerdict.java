@@ -27,7 +27,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Summarizes a verdict for the terminal: what happened, why, the guarantees, and what was tested. {@link VerdictText} has the rest. */
+/**
+ * Summarizes a verdict for the terminal: what happened, why, the guarantees, and what was tested. {@link VerdictText}
+ * has the rest.
+ */
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
@@ -81,7 +84,9 @@ public final class TerminalVerdict {
         return summary;
     }
 
-    /** Adds the costliest faults, and the time without faults for comparison. An application's sends are not recorded. */
+    /**
+     * Adds the costliest faults, and the time without faults for comparison. An application's sends are not recorded.
+     */
     private static void addCosts(TerminalSummary summary, Verdict verdict, Rank first) {
         List<FaultImpact> rows = verdict.application().isPresent() ? List.of() : verdict.impacts();
         List<FaultImpact> costliest = rows.stream()

@@ -136,7 +136,9 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         }
     }
 
-    /** Creates any missing topics, opens the history, and runs the workload and the faults while the observers record. */
+    /**
+     * Creates any missing topics, opens the history, and runs the workload and the faults while the observers record.
+     */
     private void recordHistory(
             TopicSetup setup, RunClients clients, ControllerObserver controller, RunListener listener)
             throws InterruptedException {

@@ -208,7 +208,10 @@ public final class Validation {
         return found;
     }
 
-    /** The trace has the changes of the metadata only if the links carry the metadata log. The links of instances have no TLS. */
+    /**
+     * The trace has the changes of the metadata only if the links carry the metadata log. The links of instances have
+     * no TLS.
+     */
     private static Optional<String> whyNeverFires(EventCondition event, Scenario scenario, Capabilities cluster) {
         boolean clientTls = !cluster.has(Capability.PLAINTEXT_CLIENT_LINKS);
         boolean nodeTls = !cluster.has(Capability.PLAINTEXT_NODE_LINKS);

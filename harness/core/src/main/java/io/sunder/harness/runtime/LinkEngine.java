@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What injects the faults on bytes. Sunder's own engine is part of every link, for the trace and the faults on messages. */
+/**
+ * What injects the faults on bytes. Sunder's own engine is part of every link, for the trace and the faults on
+ * messages.
+ */
 public sealed interface LinkEngine {
     /**
      * Creates a mesh on this engine for a cluster of local processes.
@@ -68,7 +71,9 @@ public sealed interface LinkEngine {
                 .findFirst();
     }
 
-    /** Uses the embedded engine alone for local processes, and in containers also Toxiproxy, if its image can be had. */
+    /**
+     * Uses the embedded engine alone for local processes, and in containers also Toxiproxy, if its image can be had.
+     */
     record Auto() implements LinkEngine {
         @Override
         public String text() {

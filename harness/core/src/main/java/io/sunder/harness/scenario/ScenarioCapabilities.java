@@ -20,7 +20,10 @@ import java.util.function.BiConsumer;
 public final class ScenarioCapabilities {
     private ScenarioCapabilities() {}
 
-    /** Returns the capabilities by which faults are adapted. No fault is dropped for want of a runtime or a remote store. */
+    /**
+     * Returns the capabilities by which faults are adapted. No fault is dropped for want of a runtime or a remote
+     * store.
+     */
     public static Capabilities of(Scenario scenario) {
         return of(
                 scenario,

@@ -30,7 +30,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys. */
+/**
+ * Parses a {@link Scenario} from YAML, and reports all errors of a file together. {@link ScenarioSyntax} has the keys.
+ */
 public final class ScenarioFile {
     /** Replaces an invalid time limit, so that no fault is reported as too late. */
     private static final Duration NO_TIME_LIMIT = Duration.ofDays(365);

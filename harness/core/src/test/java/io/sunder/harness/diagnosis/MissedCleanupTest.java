@@ -135,7 +135,9 @@ class MissedCleanupTest {
                         """.formatted(earlierKey, laterKey, read))).containsExactly(expected);
     }
 
-    /** Broker 2 misses the marker of the aborted value 11 of x. A replica then loses one of the plain records around it. */
+    /**
+     * Broker 2 misses the marker of the aborted value 11 of x. A replica then loses one of the plain records around it.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             the aborted value replaced it  | 2 | x | z | 3=12 | kafka-marker-cleaned

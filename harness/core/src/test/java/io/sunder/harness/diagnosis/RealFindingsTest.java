@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Matches the evidence of real runs on Kafka. Each directory has a history, and the dumps of the violated partitions. */
+/**
+ * Matches the evidence of real runs on Kafka. Each directory has a history, and the dumps of the violated partitions.
+ */
 class RealFindingsTest {
     private static final Path RUNS = Path.of("src/test/resources/io/sunder/harness/diagnosis");
 
@@ -78,7 +80,9 @@ class RealFindingsTest {
                 .containsExactly(expected.split(" ", -1));
     }
 
-    /** No client sees offset 27. Only a read of broker 1 shows it committed, before or after the election of epoch 2. */
+    /**
+     * No client sees offset 27. Only a read of broker 1 shows it committed, before or after the election of epoch 2.
+     */
     @ParameterizedTest
     @CsvSource({"500, 17400, kafka-missed-epoch", "200, 5400, new"})
     void aTruncationThatOnlyAReplicaShowsMatchesTheMissedEpoch(

@@ -126,7 +126,10 @@ class InstanceFaultsTest {
         assertThat(ScenarioWriter.text(ScenarioFile.parse("s", text))).isEqualTo(text);
     }
 
-    /** The worker drops the marker by which Sunder finds the processes of an instance, as one that a daemon starts lacks it. */
+    /**
+     * The worker drops the marker by which Sunder finds the processes of an instance, as one that a daemon starts lacks
+     * it.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"kill", "pause", "stop"})
     void aFaultHasNoWitnessIfAnotherProcessKeepsTheConnections(String kind, @TempDir Path directory)

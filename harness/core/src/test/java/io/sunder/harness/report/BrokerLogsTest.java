@@ -1,7 +1,5 @@
 package io.sunder.harness.report;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +23,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -134,7 +134,8 @@ class BrokerLogsTest {
                 "{'log':'[2025-10-16 11:00:09,500] INFO %s\\n','stream':'stdout','time':'2025-10-16T09:00:09.6Z'}"
             })
     void jsonLayoutsAreRead(String layout) throws IOException {
-        String line = layout.replace('\'', '"').formatted("[UnifiedLog partition=stock-0, dir=/d] Truncating to offset 7");
+        String line =
+                layout.replace('\'', '"').formatted("[UnifiedLog partition=stock-0, dir=/d] Truncating to offset 7");
 
         assertThat(BrokerLogs.isLog(HistorySource.of(file("a.log", line)))).isTrue();
         assertThat(removals("{\"broken\n" + line))
@@ -145,7 +146,8 @@ class BrokerLogsTest {
 
     @Test
     void aHistoryIsNoLog() throws IOException {
-        String row = "{\"index\":0,\"time\":5,\"process\":1,\"type\":\"fail\",\"error\":\"at 2025-10-16 11:00:09 the disk failed\"}";
+        String row =
+                "{\"index\":0,\"time\":5,\"process\":1,\"type\":\"fail\",\"error\":\"at 2025-10-16 11:00:09 the disk failed\"}";
         assertThat(BrokerLogs.isLog(HistorySource.of(file("a.jsonl", row)))).isFalse();
     }
 

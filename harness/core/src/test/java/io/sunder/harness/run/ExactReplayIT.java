@@ -87,7 +87,9 @@ class ExactReplayIT {
     /** Clients and nodes each load the native code of these codecs. */
     private static final List<String> CODECS = List.of("lz4", "snappy", "zstd");
 
-    /** Not every target supports these. With them, as without, the count has no factor in common with the DEBUG runs. */
+    /**
+     * Not every target supports these. With them, as without, the count has no factor in common with the DEBUG runs.
+     */
     private static final List<String> NEWEST_WORKLOADS =
             List.of("name: group, stay: 3s, consumer: {group.protocol: consumer}", "name: share, stay: 3s");
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed. */
+/**
+ * Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed.
+ */
 @Tag("features")
 @Execution(ExecutionMode.SAME_THREAD)
 class TopicChangesIT {

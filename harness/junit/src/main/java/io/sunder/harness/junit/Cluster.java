@@ -36,9 +36,9 @@ public final class Cluster {
     }
 
     /**
-     * Returns the cluster that all tests of a running class with {@link SunderTest} share, and starts it on the first call.
-     * That is the same as a parameter of a {@code @BeforeAll} method, for code that cannot have parameters, such as Spring's
-     * {@code @DynamicPropertySource}.
+     * Returns the cluster that all tests of a running class with {@link SunderTest} share, and starts it on the first
+     * call. That is the same as a parameter of a {@code @BeforeAll} method, for code that cannot have parameters, such
+     * as Spring's {@code @DynamicPropertySource}.
      *
      * @throws IllegalStateException if JUnit is not running that class
      */
@@ -55,7 +55,9 @@ public final class Cluster {
         return access.get().bootstrapServers();
     }
 
-    /** Returns {@link #bootstrapServers} as a client property, with those that the scenario's {@code security} requires. */
+    /**
+     * Returns {@link #bootstrapServers} as a client property, with those that the scenario's {@code security} requires.
+     */
     public Map<String, Object> clientProperties() {
         return new HashMap<>(access.get().properties());
     }

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Assertions on a checked history. A failure message begins with what happened and why, and ends with the path of the report.
+ * Assertions on a checked history. A failure message begins with what happened and why, and ends with the path of the
+ * report.
  *
  * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} replace the automatic check after the test. The other
  * assertions do not.

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /**
  * Runs simulations with the jars of the installation in {@code sunder.home}. This jar cannot: the simulator finds
- * Kafka's classes by their names, which are relocated here. A seed also holds only for one build, and this way it is the
- * build that {@code sunder replay} uses.
+ * Kafka's classes by their names, which are relocated here. A seed also holds only for one build, and this way it is
+ * the build that {@code sunder replay} uses.
  */
 final class InstalledSunder {
     /** The directory of the jars in a source checkout, and in an unpacked release. */

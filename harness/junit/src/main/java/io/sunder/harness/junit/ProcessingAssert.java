@@ -8,8 +8,8 @@ import org.apache.kafka.common.KafkaException;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Asserts that each record of one topic has a result in another. A result belongs to the input with the same id, which is
- * the value by default. Only equal inputs may have equal ids, and they need as many results.
+ * Asserts that each record of one topic has a result in another. A result belongs to the input with the same id, which
+ * is the value by default. Only equal inputs may have equal ids, and they need as many results.
  *
  * <pre>{@code
  * assertThat(run).everyRecordOf("orders").byKey().reaches("invoices");

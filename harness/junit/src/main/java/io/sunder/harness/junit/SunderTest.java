@@ -14,8 +14,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code @ParameterizedTest}, and may take {@link Cluster}, {@link Links}, {@link Nemesis} and {@link Run} as
  * parameters.
  *
- * <p>If {@link Cluster} is requested outside a test, by a {@code @BeforeAll} method or with {@link Cluster#of}, the tests of
- * the class share one cluster and its topics. They take turns, and each still has its own faults, history and verdict.
+ * <p>If {@link Cluster} is requested outside a test, by a {@code @BeforeAll} method or with {@link Cluster#of}, the
+ * tests of the class share one cluster and its topics. They take turns, and each still has its own faults, history and
+ * verdict.
  *
  * <p>When a test method returns, the verdict must be {@code valid}, or what the scenario expects. Only
  * {@link HistoryAssert#isValid}, {@link HistoryAssert#isInvalid} and {@link HistoryAssert#isUnknown} replace this
@@ -44,8 +45,8 @@ public @interface SunderTest {
     int brokers() default 0;
 
     /**
-     * The topics. Sunder's workload writes to those that are not {@link #clientTopics}. If there is none, it gets the topic
-     * {@code sunder-workload}; see {@link Run#partition}.
+     * The topics. Sunder's workload writes to those that are not {@link #clientTopics}. If there is none, it gets the
+     * topic {@code sunder-workload}; see {@link Run#partition}.
      */
     Topic[] topics() default {};
 
@@ -58,7 +59,9 @@ public @interface SunderTest {
     /** A scenario to run in full: a file, or a name from the library. Without one, the test injects its own faults. */
     String scenario() default "";
 
-    /** Scenario YAML for all that the other attributes lack, such as {@code workload}. It excludes {@link #scenario}. */
+    /**
+     * Scenario YAML for all that the other attributes lack, such as {@code workload}. It excludes {@link #scenario}.
+     */
     String settings() default "";
 
     /**

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads what the topics have received during one test. Methods throw a {@link org.apache.kafka.common.KafkaException} if
- * the cluster does not respond. Not thread-safe.
+ * Reads what the topics have received during one test. Methods throw a {@link org.apache.kafka.common.KafkaException}
+ * if the cluster does not respond. Not thread-safe.
  */
 final class TestTopics implements AutoCloseable {
 

@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A committed record, as text. Bytes that are not UTF-8 are a number if there are 4 or 8 of them, and otherwise hexadecimal.
+ * A committed record, as text. Bytes that are not UTF-8 are a number if there are 4 or 8 of them, and otherwise
+ * hexadecimal.
  *
  * @param key empty if it is null
  * @param value empty if it is null

@@ -56,8 +56,8 @@ class PackagedClassesIT {
     }
 
     /**
-     * The plug-in implements an interface of the broker's own Kafka. The run is valid only if records were read from the
-     * remote tier, hence the short segments.
+     * The plug-in implements an interface of the broker's own Kafka. The run is valid only if records were read from
+     * the remote tier, hence the short segments.
      */
     @Test
     @SunderTest(target = "kafka", settings = """

@@ -21,7 +21,9 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** Runs example test classes in simulation. Maven gives this test the jar with relocated libraries, as a user has it. */
+/**
+ * Runs example test classes in simulation. Maven gives this test the jar with relocated libraries, as a user has it.
+ */
 @Tag("integration")
 class SimulatedTestsIT {
     @TempDir

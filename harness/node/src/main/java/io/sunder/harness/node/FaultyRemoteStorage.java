@@ -61,8 +61,8 @@ public final class FaultyRemoteStorage implements RemoteStorageManager {
     }
 
     /**
-     * {@code LocalTieredStorage} skips a file that does not exist, and reports success. A file disappears if its replica
-     * moves to another log directory, and the broker would then delete a segment that was never uploaded.
+     * {@code LocalTieredStorage} skips a file that does not exist, and reports success. A file disappears if its
+     * replica moves to another log directory, and the broker would then delete a segment that was never uploaded.
      */
     private static void requireFiles(LogSegmentData data) throws RemoteStorageException {
         List<Path> files = new ArrayList<>(

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A named proxy with its addresses and toxics. All methods except {@link #toxics} and {@link #detour} run on the control thread. */
+/**
+ * A named proxy with its addresses and toxics. All methods except {@link #toxics} and {@link #detour} run on the
+ * control thread.
+ */
 final class Proxy implements ProxiedConnection.Route {
     private final Engine engine;
     private final String name;

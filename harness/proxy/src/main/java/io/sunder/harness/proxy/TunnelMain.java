@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The end of a tunnel inside a container: {@code TunnelMain PORT [HOST:PORT...]}. A container cannot connect to a harness
- * on another machine, so the harness opens all connections, to {@code PORT}. On each it sends the token of {@link
- * EngineMain#TOKEN}, a {@link Request} and a number. After a response of one byte, the connection carries another one.
+ * The end of a tunnel inside a container: {@code TunnelMain PORT [HOST:PORT...]}. A container cannot connect to a
+ * harness on another machine, so the harness opens all connections, to {@code PORT}. On each it sends the token of
+ * {@link EngineMain#TOKEN}, a {@link Request} and a number. After a response of one byte, the connection carries
+ * another one.
  */
 public final class TunnelMain {
     private static final int HEADER_TIMEOUT_MS = 30_000;

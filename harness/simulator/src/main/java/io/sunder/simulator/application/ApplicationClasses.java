@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a program from its original jars, so that manifests and resources are intact. Classes are rewritten when they are
- * defined, also those of plug-in loaders and generated ones. Each start has a new loader, and so new static fields.
+ * Loads a program from its original jars, so that manifests and resources are intact. Classes are rewritten when they
+ * are defined, also those of plug-in loaders and generated ones. Each start has a new loader, and so new static fields.
  *
  * <p>Some libraries come from a loader that the JVM keeps: those with native code, which belongs to one loader, and
  * Kafka's clients and Streams, whose code then stays compiled.

@@ -160,7 +160,9 @@ public final class ApplicationHooks {
         return Executors.unconfigurableExecutorService(Executors.newFixedThreadPool(1, threads));
     }
 
-    /** No reference ever arrives: the garbage collector is not simulated, and the JDK would block the whole simulation. */
+    /**
+     * No reference ever arrives: the garbage collector is not simulated, and the JDK would block the whole simulation.
+     */
     @Hook("java/lang/ref/ReferenceQueue.remove(J)Ljava/lang/ref/Reference;")
     public static @Nullable Reference<?> awaitReference(ReferenceQueue<?> queue, long millis)
             throws InterruptedException {
@@ -210,7 +212,9 @@ public final class ApplicationHooks {
         SimulatedProcess.current().setDefaultHandler(handler);
     }
 
-    /** The JDK's loggers are shared. A handler must see only its own process, and a kill must lose what it has buffered. */
+    /**
+     * The JDK's loggers are shared. A handler must see only its own process, and a kill must lose what it has buffered.
+     */
     @Hook("java/util/logging/Logger.addHandler(Ljava/util/logging/Handler;)V")
     public static void addHandler(Logger logger, Handler handler) {
         logger.addHandler(handler);

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A {@code java} command line, as a POSIX shell would run it. Of the JVM's options, only system properties and access to
- * modules have an effect.
+ * A {@code java} command line, as a POSIX shell would run it. Of the JVM's options, only system properties and access
+ * to modules have an effect.
  *
  * @param classPath absolute paths, including those of a manifest's {@code Class-Path}
  * @param bootJar whether the only entry of the class path is an executable jar of Spring Boot

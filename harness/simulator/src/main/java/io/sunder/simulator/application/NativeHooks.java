@@ -3,7 +3,10 @@ package io.sunder.simulator.application;
 import io.sunder.simulator.hooks.Hook;
 import io.sunder.simulator.kernel.Simulation;
 
-/** Refuses native code and the like, whose threads, sockets and files the simulator cannot see. Rewritten classes call these methods. */
+/**
+ * Refuses native code and the like, whose threads, sockets and files the simulator cannot see. Rewritten classes call
+ * these methods.
+ */
 @SuppressWarnings("DoNotCallSuggester") // they replace calls that cannot be simulated
 public final class NativeHooks {
     private static final String EXEC = "java/lang/Runtime.exec(";

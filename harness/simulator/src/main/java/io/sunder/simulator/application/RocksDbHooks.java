@@ -7,7 +7,10 @@ import io.sunder.simulator.kernel.Simulation;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
-/** Lets Kafka Streams use RocksDB, whose native code and threads are not simulated. Rewritten classes call these methods. */
+/**
+ * Lets Kafka Streams use RocksDB, whose native code and threads are not simulated. Rewritten classes call these
+ * methods.
+ */
 public final class RocksDbHooks {
     private static final String ROCKSDB = "org.rocksdb.RocksDB";
 

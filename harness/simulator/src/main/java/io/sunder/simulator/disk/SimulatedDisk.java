@@ -203,7 +203,9 @@ public final class SimulatedDisk implements MountedFiles {
         return states;
     }
 
-    /** Changes the files while no live process has mounted the disk. All files are then durable, and keep their times. */
+    /**
+     * Changes the files while no live process has mounted the disk. All files are then durable, and keep their times.
+     */
     public <T> T change(OfflineChange<T> change) throws IOException {
         SortedMap<String, FileState> before = states();
         try {

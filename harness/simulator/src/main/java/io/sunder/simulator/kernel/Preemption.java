@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
  *
  * <p>Sites are chosen, not executions, so that rarely executed code is as likely to be preempted as hot code (Erickson
  * et al., "Effective Data-Race Detection for the Kernel", 2010). After a hold, a site rests for a multiple of its
- * length. A cold site therefore holds almost every thread that reaches it, and a hot site only a few. In a focus, the rest
- * shrinks with the share of the sites, so that a focus on all sites holds its threads every time.
+ * length. A cold site therefore holds almost every thread that reaches it, and a hot site only a few. In a focus, the
+ * rest shrinks with the share of the sites, so that a focus on all sites holds its threads every time.
  */
 public final class Preemption {
     /** The mean ratio of a site's rest to its hold. */

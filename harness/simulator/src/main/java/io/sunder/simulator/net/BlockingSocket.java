@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Implements a {@link Socket} or a server socket on a simulated channel, for code such as {@link HttpURLConnection}. */
+/**
+ * Implements a {@link Socket} or a server socket on a simulated channel, for code such as {@link HttpURLConnection}.
+ */
 final class BlockingSocket extends SocketImpl {
     private static final Map<Integer, SocketOption<?>> OPTIONS = Map.of(
             SO_SNDBUF, StandardSocketOptions.SO_SNDBUF,

@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The options of a socket. Only {@code SO_LINGER} and a small {@code SO_SNDBUF} have an effect; the others are merely stored. */
+/**
+ * The options of a socket. Only {@code SO_LINGER} and a small {@code SO_SNDBUF} have an effect; the others are merely
+ * stored.
+ */
 final class SocketSettings {
     private static final Map<SocketOption<?>, Object> DEFAULTS = Map.of(
             StandardSocketOptions.SO_SNDBUF,

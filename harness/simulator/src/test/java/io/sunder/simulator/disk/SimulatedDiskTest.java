@@ -111,7 +111,9 @@ class SimulatedDiskTest {
         assertThat(losePower(disk)).isEmpty();
     }
 
-    /** Requires that each sector is entirely old or entirely new, and returns for each changed one whether it is new. */
+    /**
+     * Requires that each sector is entirely old or entirely new, and returns for each changed one whether it is new.
+     */
     private static List<Boolean> keptSectors(byte[] left, byte[] synced, byte[] written) {
         List<Boolean> kept = new ArrayList<>();
         for (int from = 0; from < left.length; from += SECTOR) {

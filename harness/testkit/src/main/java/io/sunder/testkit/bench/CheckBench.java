@@ -188,7 +188,10 @@ public final class CheckBench {
 
         private MeasuredPass() {}
 
-        /** Arguments: {@code check} or {@code parse}, and a file. Prints events or tokens, peak RSS in kB, CPU time in ms. */
+        /**
+         * Arguments: {@code check} or {@code parse}, and a file. Prints events or tokens, peak RSS in kB, CPU time in
+         * ms.
+         */
         public static void main(String[] args) throws IOException {
             Path file = Path.of(args[1]);
             long count = args[0].equals("check") ? check(file) : parse(file);

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * @param history the start of the history's hash, or {@value #REAL} for a run on real nodes
  * @param verdict the verdict or, if {@code history} is empty, why there is none
  * @param counts the numbers by names such as {@code violation:lost-write}, {@code allowed:duplicate},
- *     {@code unknown:fault-without-effect} and {@code ticket:KAFKA-9199}. The numbers of a run on real nodes differ each
- *     time it is saved, so they are all 1.
+ *     {@code unknown:fault-without-effect} and {@code ticket:KAFKA-9199}. The numbers of a run on real nodes differ
+ *     each time it is saved, so they are all 1.
  */
 public record CorpusRow(String name, String history, String verdict, Map<String, Long> counts) {
     private static final String REAL = "real";

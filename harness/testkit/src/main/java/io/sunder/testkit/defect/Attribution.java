@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides whether a violation in a simulation is due to a planted defect or a mutant. It must not match the baseline, and
- * the <i>control</i>, which has the same scenario and seed but no defect, must not show it. A mutant must also have taken
- * effect, and must be able to cause the anomaly.
+ * Decides whether a violation in a simulation is due to a planted defect or a mutant. It must not match the baseline,
+ * and the <i>control</i>, which has the same scenario and seed but no defect, must not show it. A mutant must also have
+ * taken effect, and must be able to cause the anomaly.
  */
 public final class Attribution {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);

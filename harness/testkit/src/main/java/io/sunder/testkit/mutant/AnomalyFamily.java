@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A family of anomalies that a mutant can cause. A mutant also changes the schedule, and so can lead to an unrelated bug
- * of Kafka that the same seed does not show without it. An anomaly of another family is therefore not a hit.
+ * A family of anomalies that a mutant can cause. A mutant also changes the schedule, and so can lead to an unrelated
+ * bug of Kafka that the same seed does not show without it. An anomaly of another family is therefore not a hit.
  */
 enum AnomalyFamily {
     /** Committed records stay, and are the same on all replicas. */

@@ -148,7 +148,9 @@ final class Bridge {
         code.invokeStatic(SWITCH, Method.getMethod("void tookEffect(String)"));
     }
 
-    /** Replaces the value on the stack with the one that {@code mutated} pushes, and records an effect if they differ. */
+    /**
+     * Replaces the value on the stack with the one that {@code mutated} pushes, and records an effect if they differ.
+     */
     void replace(Type type, Runnable mutated) {
         code.valueOf(type);
         mutated.run();

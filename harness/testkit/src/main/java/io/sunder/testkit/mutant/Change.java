@@ -7,7 +7,9 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 
-/** What a mutant does at its {@link Site}. The methods throw {@link IllegalArgumentException} if it does not fit there. */
+/**
+ * What a mutant does at its {@link Site}. The methods throw {@link IllegalArgumentException} if it does not fit there.
+ */
 sealed interface Change {
     /** Returns the instruction to replace. */
     default AbstractInsnNode instructionAt(AbstractInsnNode site) {
@@ -68,8 +70,8 @@ sealed interface Change {
     }
 
     /**
-     * Always or never takes the first conditional jump after the site. Compilers jump over the body of an {@code if}, so
-     * a jump that is always taken usually makes its condition false.
+     * Always or never takes the first conditional jump after the site. Compilers jump over the body of an {@code if},
+     * so a jump that is always taken usually makes its condition false.
      */
     record Jump(boolean taken) implements Change {
         @Override

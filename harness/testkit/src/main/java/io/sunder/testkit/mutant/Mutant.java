@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.tree.ClassNode;
 
-/** A mistake that can be switched on in the {@link MutatedKafka}. Its declaration is described in docs/explanation/mutants.md. */
+/**
+ * A mistake that can be switched on in the {@link MutatedKafka}. Its declaration is described in
+ * docs/explanation/mutants.md.
+ */
 public final class Mutant {
     /** The mutants with which the search may be tuned. */
     public static final List<Mutant> TUNING = read("tuning");

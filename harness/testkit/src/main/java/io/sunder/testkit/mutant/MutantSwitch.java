@@ -9,9 +9,9 @@ import java.util.Properties;
  * Decides inside a mutated Kafka which mutants are on, and logs when one changes what Kafka does. This class is copied
  * into the build, so it uses only the JDK.
  *
- * <p>It has no locks or volatile fields, at which a simulation could switch threads. A run therefore takes the same steps
- * with and without a mutant, until that takes effect. The nodes of a simulation share these fields, so a mutant is on
- * for all nodes or for none.
+ * <p>It has no locks or volatile fields, at which a simulation could switch threads. A run therefore takes the same
+ * steps with and without a mutant, until that takes effect. The nodes of a simulation share these fields, so a mutant
+ * is on for all nodes or for none.
  */
 public final class MutantSwitch {
     /** The start of the line that a node prints when a mutant takes effect. */

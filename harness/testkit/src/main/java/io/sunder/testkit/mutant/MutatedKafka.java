@@ -72,8 +72,8 @@ public final class MutatedKafka implements DefectCatalogue.Build {
     }
 
     /**
-     * Returns the home with these mutants in {@code parent}, and writes it if it is missing or damaged. Its name is a checksum of its
-     * contents, so several processes can share it.
+     * Returns the home with these mutants in {@code parent}, and writes it if it is missing or damaged. Its name is a
+     * checksum of its contents, so several processes can share it.
      *
      * @throws IllegalArgumentException if a mutant does not fit the jars
      */

@@ -26,7 +26,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Checks the history of a run, and pairs each finding on a lost record, a rewind or a skip with the oracle's ruling. */
+/**
+ * Checks the history of a run, and pairs each finding on a lost record, a rewind or a skip with the oracle's ruling.
+ */
 public final class RunComparison {
     private static final Set<AnomalyKind> LOSSES =
             Set.of(AnomalyKind.LOST_WRITE, AnomalyKind.LEGAL_LOSS, AnomalyKind.VANISHED_READ);
@@ -158,7 +160,10 @@ public final class RunComparison {
         return pairs;
     }
 
-    /** Returns whether the oracle can refute a violation of a kind, if it forbids no removal. It does not judge progress. */
+    /**
+     * Returns whether the oracle can refute a violation of a kind, if it forbids no removal. It does not judge
+     * progress.
+     */
     boolean refutes(AnomalyKind kind) {
         boolean ofDivergence = kind == AnomalyKind.REPLICA_DIVERGENCE || kind == AnomalyKind.MISSED_TRUNCATION;
         return kind != AnomalyKind.NO_PROGRESS && !(ofDivergence && truth.diverged());
@@ -178,7 +183,8 @@ public final class RunComparison {
     }
 
     /**
-     * Returns how the verdict's counts contradict the final logs. A record may count as lost or not if a cleanup obscures its fate, or if it survived a forbidden removal.
+     * Returns how the verdict's counts contradict the final logs. A record may count as lost or not if a cleanup
+     * obscures its fate, or if it survived a forbidden removal.
      */
     Optional<String> wrongCount() {
         List<RecordFate> acknowledged =

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Shows that a run with the damage of a mutant does not pass as a known bug. A recognizer sees only the anomalies of its bug,
- * so only mutants that can cause one of these are combined with it. {@code -Dsunder.mutants=REGEX} and
+ * Shows that a run with the damage of a mutant does not pass as a known bug. A recognizer sees only the anomalies of
+ * its bug, so only mutants that can cause one of these are combined with it. {@code -Dsunder.mutants=REGEX} and
  * {@code -Dsunder.bugs=REGEX} select some pairs. Runs in which damage was accepted are kept.
  */
 @Tag("mutants")
@@ -110,8 +110,8 @@ class MutantsBesideBugsIT {
     }
 
     /**
-     * Switches the mutants on together, and repeats that without those that took effect. A run in which none takes effect
-     * is the run of each one alone, so the remaining mutants need no run of their own.
+     * Switches the mutants on together, and repeats that without those that took effect. A run in which none takes
+     * effect is the run of each one alone, so the remaining mutants need no run of their own.
      */
     private List<Mutant> takingEffect(List<Mutant> mutants, Scenario scenario) {
         if (mutants.size() <= 1) {

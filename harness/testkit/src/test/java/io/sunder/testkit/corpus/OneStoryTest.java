@@ -1,11 +1,11 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.histories.check.HistoryCheck;
-import io.sunder.harness.io.files.CacheDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.ReportFile;
+import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explanation;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
@@ -28,13 +28,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The terminal, {@code explain}, the report and a JUnit test's output have the same counts, names and times. */
 class OneStoryTest {
-    /** 518 records were lost, of which only one had not been read. The leader acknowledged it while it was being killed. */
+    /**
+     * 518 records were lost, of which only one had not been read. The leader acknowledged it while it was being killed.
+     */
     private static final Path UNCLEAN_ELECTION =
             Path.of("src/test/resources/io/sunder/testkit/corpus/unclean-election.jsonl.zst");
 
     private static final Pattern LOSS =
             Pattern.compile("([\\d,]+) (?:of [\\d,]+ acknowledged records? w(?:as|ere) lost|lost records)");
-    private static final Pattern WHOLE_LOSS = Pattern.compile("([\\d,]+) acknowledged records? of \\S+ (?:is|are) missing");
+    private static final Pattern WHOLE_LOSS =
+            Pattern.compile("([\\d,]+) acknowledged records? of \\S+ (?:is|are) missing");
     private static final Pattern EVENT = Pattern.compile("event (\\d+) at (\\d+\\.\\d{3}) s");
 
     @TempDir
@@ -62,7 +65,8 @@ class OneStoryTest {
                 .toText(false);
 
         assertThat(text.substring(text.indexOf("Timeline")))
-                .containsSubsequence("(kill broker-2) is requested", "value 36896 at offset 660", "its process is gone");
+                .containsSubsequence(
+                        "(kill broker-2) is requested", "value 36896 at offset 660", "its process is gone");
         assertThat(text).contains("1 of the 518 lost records is missing from orders-0: offset 660");
     }
 
@@ -71,8 +75,8 @@ class OneStoryTest {
     @ParameterizedTest
     @MethodSource("savedRuns")
     void inTheSavedRuns(String name) throws IOException {
-        String explained =
-                requireAgreement(CacheDirectory.find().resolve("saved-runs").resolve(name).resolve("history.jsonl.zst"));
+        String explained = requireAgreement(
+                CacheDirectory.find().resolve("saved-runs").resolve(name).resolve("history.jsonl.zst"));
 
         assertThat(explained).doesNotContainPattern("\\d s +\\d+  producer \\d+ ");
     }
@@ -117,11 +121,13 @@ class OneStoryTest {
 
     /** A finding has the time that the timeline has for a client's event. */
     private static void requireSameTimes(List<TimelineEntry> timeline, String text) {
-        EVENT.matcher(text).results().forEach(cited -> assertThat(timeline)
-                .filteredOn(entry -> entry.event() == Long.parseLong(cited.group(1)))
-                .filteredOn(entry -> entry.kind() == Kind.COMPLETED || entry.kind() == Kind.READ)
-                .extracting(entry -> String.format(Locale.ROOT, "%.3f", entry.time() / 1e9))
-                .allMatch(cited.group(2)::equals, cited.group()));
+        EVENT.matcher(text)
+                .results()
+                .forEach(cited -> assertThat(timeline)
+                        .filteredOn(entry -> entry.event() == Long.parseLong(cited.group(1)))
+                        .filteredOn(entry -> entry.kind() == Kind.COMPLETED || entry.kind() == Kind.READ)
+                        .extracting(entry -> String.format(Locale.ROOT, "%.3f", entry.time() / 1e9))
+                        .allMatch(cited.group(2)::equals, cited.group()));
     }
 
     private static List<Long> numbers(Pattern pattern, String text) {

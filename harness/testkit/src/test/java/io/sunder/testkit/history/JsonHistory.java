@@ -111,7 +111,9 @@ public final class JsonHistory {
         return copy;
     }
 
-    /** Returns a copy in which a strictly increasing function is applied to all event indexes and references to them. */
+    /**
+     * Returns a copy in which a strictly increasing function is applied to all event indexes and references to them.
+     */
     public JsonHistory withIndexes(LongUnaryOperator function) {
         JsonHistory copy = new JsonHistory(header.map(ObjectNode::deepCopy));
         for (ObjectNode original : events()) {
@@ -122,7 +124,10 @@ public final class JsonHistory {
         return copy;
     }
 
-    /** Applies a function to the integers, and the lists of integers, in all fields of a tree that have one of the names. */
+    /**
+     * Applies a function to the integers, and the lists of integers, in all fields of a tree that have one of the
+     * names.
+     */
     public static void mapFields(JsonNode tree, Set<String> names, LongUnaryOperator function) {
         if (tree instanceof ObjectNode object) {
             for (String name : names) {

@@ -89,7 +89,9 @@ class MetamorphicTest {
         softly.assertAll();
     }
 
-    /** Each check of the real history is slow, so it gets several transformations at once, of which one changes time. */
+    /**
+     * Each check of the real history is slow, so it gets several transformations at once, of which one changes time.
+     */
     @Test
     void combinedChangesKeepTheSafetyVerdictOfARealRun() {
         JsonHistory original = JsonHistory.read(HISTORIES.resolve("examples-large/quickstart.jsonl.zst"));

@@ -26,8 +26,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Imitates Kafka's trunk with the jars of a release, without changing what the broker guarantees. It has another version,
- * a new version of Fetch, a short pause that alters the course of every simulation, and a change in code that no hunt runs.
+ * Imitates Kafka's trunk with the jars of a release, without changing what the broker guarantees. It has another
+ * version, a new version of Fetch, a short pause that alters the course of every simulation, and a change in code that
+ * no hunt runs.
  */
 final class TrunkStandIn {
 

@@ -50,8 +50,9 @@ final class CleanupTruth {
     }
 
     /**
-     * Takes the first loss of an expired entry for its retention, if the log still continues beyond it. A follower whose empty
-     * log lies beyond the leader's starts again at the leader's log end offset, and so never gets such entries.
+     * Takes the first loss of an expired entry for its retention, if the log still continues beyond it. A follower
+     * whose empty log lies beyond the leader's starts again at the leader's log end offset, and so never gets such
+     * entries.
      */
     void markExpired(LogEntry entry) {
         boolean continues = tree.between(-1, entry.offset() + 1).stream()
@@ -115,8 +116,9 @@ final class CleanupTruth {
     }
 
     /**
-     * Returns when a committed record of the same key first replaced the entry in the replica's log. If that followed the
-     * drop, the log then equals a correctly compacted one, so only a consumer that passes the entry before is wronged.
+     * Returns when a committed record of the same key first replaced the entry in the replica's log. If that followed
+     * the drop, the log then equals a correctly compacted one, so only a consumer that passes the entry before is
+     * wronged.
      */
     private long replacedNanos(Drop drop) {
         return tree.between(drop.entry().offset(), Long.MAX_VALUE).stream()

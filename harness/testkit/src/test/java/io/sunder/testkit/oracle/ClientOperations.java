@@ -42,8 +42,10 @@ final class ClientOperations {
             long assignedNanos,
             long nanos) {}
 
-    /** An injected fault, with the value of its first event. Without a witness, it may have failed before it took effect.
-     * {@code doneNanos} is the time of its first witness, or else of its end. */
+    /**
+     * An injected fault, with the value of its first event. Without a witness, it may have failed before it took
+     * effect. {@code doneNanos} is the time of its first witness, or else of its end.
+     */
     record InjectedFault(
             String kind, JsonNode value, long beginNanos, long doneNanos, long endNanos, boolean witnessed) {
         JsonNode effect(String name) {

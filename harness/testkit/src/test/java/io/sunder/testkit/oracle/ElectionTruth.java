@@ -58,7 +58,9 @@ final class ElectionTruth {
         return reigns.get(reigns.size() - 1).leader();
     }
 
-    /** A fault without a witness has ended a broker's process only if the broker registers again before its next crash. */
+    /**
+     * A fault without a witness has ended a broker's process only if the broker registers again before its next crash.
+     */
     private boolean crashed(int node, InjectedFault fault) {
         long registeredNanos = metadata.registeredAfter(node, fault.beginNanos());
         return fault.crashes(node)
@@ -80,8 +82,8 @@ final class ElectionTruth {
     }
 
     /**
-     * Returns the first time at which the whole ISR, and {@code min.insync.replicas} replicas, had received an entry. The
-     * last ISR of an epoch stays in force, because its leader may not know of its successor.
+     * Returns the first time at which the whole ISR, and {@code min.insync.replicas} replicas, had received an entry.
+     * The last ISR of an epoch stays in force, because its leader may not know of its successor.
      */
     long committedNanos(LogEntry entry) {
         long enoughNanos = metadata.replicas(partition).stream()
@@ -130,8 +132,8 @@ final class ElectionTruth {
     }
 
     /**
-     * Records when a log branched off at or below a cleaned entry. That loses no record, but the position of a consumer that
-     * had read it. The branch shows in the first write of a later leader, or in the final log end offset.
+     * Records when a log branched off at or below a cleaned entry. That loses no record, but the position of a consumer
+     * that had read it. The branch shows in the first write of a later leader, or in the final log end offset.
      */
     void markBranch(LogEntry entry, LogTree tree) {
         int epoch = tree.between(-1, entry.offset() + 1).stream()
@@ -147,8 +149,8 @@ final class ElectionTruth {
     }
 
     /**
-     * The controller can elect a broker that has just crashed. It never serves, so what its disk has lost does not count
-     * yet. And a broker fetches from the old leader until it learns of its own election.
+     * The controller can elect a broker that has just crashed. It never serves, so what its disk has lost does not
+     * count yet. And a broker fetches from the old leader until it learns of its own election.
      */
     private boolean holds(Reign reign, LogEntry entry) {
         long nanos = downBy(reign.leader(), reign.nanos())
@@ -220,7 +222,9 @@ final class ElectionTruth {
                                         .anyMatch(name -> name.asString().equals(partition)));
     }
 
-    /** Returns the kind of a fault that was entitled to take the entry from the new leader's disk since it was in sync. */
+    /**
+     * Returns the kind of a fault that was entitled to take the entry from the new leader's disk since it was in sync.
+     */
     private Optional<Mechanism> damage(Reign reign, LogEntry entry) {
         return crashesSinceInSync(reign.leader(), reign).stream()
                 .filter(fault -> entry.firstHeldNanos(reign.leader()) <= fault.beginNanos())
@@ -241,7 +245,9 @@ final class ElectionTruth {
         };
     }
 
-    /** Without KIP-966, the last member of the ISR is trusted. With it, {@code min.insync.replicas} brokers must fail. */
+    /**
+     * Without KIP-966, the last member of the ISR is trusted. With it, {@code min.insync.replicas} brokers must fail.
+     */
     private boolean noOtherCandidate(Reign reign) {
         List<Integer> failed = metadata.replicas(partition).stream()
                 .filter(node -> !crashesSinceInSync(node, reign).isEmpty())

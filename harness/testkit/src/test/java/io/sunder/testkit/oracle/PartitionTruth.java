@@ -152,7 +152,10 @@ final class PartitionTruth {
         return new RecordFate(partition, value, acks.containsKey(value), survival, truth);
     }
 
-    /** Returns whether a record may seem cleaned: no consumer read the entry that took its offset, or that offset is unknown. */
+    /**
+     * Returns whether a record may seem cleaned: no consumer read the entry that took its offset, or that offset is
+     * unknown.
+     */
     private boolean isObscured(Ack ack) {
         return tree.entries().stream().anyMatch(entry -> entry.cleanup.isPresent())
                 && (ack.offset() < 0
@@ -210,7 +213,9 @@ final class PartitionTruth {
         truth.ifPresent(found -> steps.add(new ConsumerStep(partition, step.event(), from, to, found)));
     }
 
-    /** A consumer may have learned its first offset from a log that an election then discarded. Returns -1 otherwise. */
+    /**
+     * A consumer may have learned its first offset from a log that an election then discarded. Returns -1 otherwise.
+     */
     private long beforeDiscardedStart(Succession step) {
         return tree.between(-1, step.to().orElseThrow().offset()).stream()
                 .filter(entry -> entry.cleanupBy(step.nanos())

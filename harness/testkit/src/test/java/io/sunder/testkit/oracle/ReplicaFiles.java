@@ -11,7 +11,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 
-/** The segment files of one replica, as the journal's changes leave them. A file ends before its first invalid batch. */
+/**
+ * The segment files of one replica, as the journal's changes leave them. A file ends before its first invalid batch.
+ */
 final class ReplicaFiles {
     private static final int OFFSET_DIGITS = 20;
     private static final int MAGIC_POSITION = 16;

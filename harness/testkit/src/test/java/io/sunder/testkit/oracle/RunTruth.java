@@ -25,7 +25,10 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
         KEPT,
         /** Retention, compaction or a deletion removed it from some replica, and was entitled to. */
         CLEANED,
-        /** No client can tell the two apart: it was cleaned and truncated, or lost where a cleanup then removed all trace. */
+        /**
+         * No client can tell the two apart: it was cleaned and truncated, or lost where a cleanup then removed all
+         * trace.
+         */
         CLEANED_OR_LOST,
         LOST
     }

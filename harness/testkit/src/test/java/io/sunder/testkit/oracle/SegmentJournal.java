@@ -27,7 +27,9 @@ public final class SegmentJournal implements SimulationProbe {
     private static final String FILE = "segment-journal.bin";
     private static final int DELETED = -1;
 
-    /** Log recovery completes the replacement of segments by a {@code .swap} file, so that file is a part of the log. */
+    /**
+     * Log recovery completes the replacement of segments by a {@code .swap} file, so that file is a part of the log.
+     */
     private static final Pattern SEGMENT =
             Pattern.compile("/nodes/[a-z]+-(\\d+)/data/([^/]+-\\d+)/(\\d{20}\\.log(?:\\.swap)?)$");
 

@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wherever a row says {@code held}, a violation that is planted in the operations that it counts must change the row. */
+/**
+ * Wherever a row says {@code held}, a violation that is planted in the operations that it counts must change the row.
+ */
 class HeldGuaranteesTest {
     private static final Path RUNS = Path.of("src/test/resources/io/sunder/testkit/planted/runs");
     private static final String TRACE = "trace.jsonl.zst";

@@ -127,8 +127,9 @@ final class LogPlants {
     }
 
     /**
-     * Swaps two adjacent records, of which the second then times out. That is legal only if a record with {@code acks=1}
-     * moves into a later leader epoch: the election may have removed it, and a late request may have written it again.
+     * Swaps two adjacent records, of which the second then times out. That is legal only if a record with
+     * {@code acks=1} moves into a later leader epoch: the election may have removed it, and a late request may have
+     * written it again.
      */
     private static Stream<Plant> swaps(PartitionHistory partition, BiPredicate<Send, Send> ordered) {
         List<Entry> log = partition.log();

@@ -108,8 +108,9 @@ final class ReplicaPlants {
     /**
      * A record that was acknowledged with {@code acks=1} while the leader was alone in the ISR gets {@code acks=all}.
      * That is forbidden if the leader had reported that ISR, the controller kept it until the acknowledgement, and no
-     * follower had the record when it was next polled. The last condition is needed because a broker updates its metadata
-     * before its replicas: for a moment, the leader can still count a follower that it reports outside the ISR.
+     * follower had the record when it was next polled. The last condition is needed because a broker updates its
+     * metadata before its replicas: for a moment, the leader can still count a follower that it reports outside the
+     * ISR.
      */
     static Stream<Plant> sendsBelowMinIsr(PartitionHistory partition) {
         Leadership leadership = partition.leadership;

@@ -22,8 +22,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Plants violations of a guarantee where a user takes its row to apply: in an application's results and not in its input,
- * in transactions, and in the positions of consumers other than the final reader. It shares no code with the checkers.
+ * Plants violations of a guarantee where a user takes its row to apply: in an application's results and not in its
+ * input, in transactions, and in the positions of consumers other than the final reader. It shares no code with the
+ * checkers.
  */
 final class RowPlants {
     private static final int MAX_PLACES = 5;

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The real checkers agree exactly with the reference checker on small histories with any number of anomalies. The reference
- * does not confront a cleanup with later reads, so where one may explain the damage, the checkers may be stricter.
+ * The real checkers agree exactly with the reference checker on small histories with any number of anomalies. The
+ * reference does not confront a cleanup with later reads, so where one may explain the damage, the checkers may be
+ * stricter.
  */
 @Tag("ci")
 class AgreementTest {

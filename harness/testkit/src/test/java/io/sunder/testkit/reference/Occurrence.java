@@ -60,7 +60,9 @@ record Occurrence(
         return sendSucceeded() && (!duplicated || send.get().offset() == offset);
     }
 
-    /** Returns the offset or, if there is none, the one that the broker returned to a transaction that did not commit. */
+    /**
+     * Returns the offset or, if there is none, the one that the broker returned to a transaction that did not commit.
+     */
     long claimedOffset() {
         return hasOffset() ? offset : send.orElseThrow().offset();
     }

@@ -28,9 +28,9 @@ import org.apache.spark.util.SerializableConfiguration;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks a history in two Spark stages: one task packs each {@link FilePiece}, then one task per pass of {@link MultiPassCheck}
- * checks a subset of the partitions. The stages exchange data through a shared directory, because a shuffle would store
- * a copy of the history's outline for each pass.
+ * Checks a history in two Spark stages: one task packs each {@link FilePiece}, then one task per pass of
+ * {@link MultiPassCheck} checks a subset of the partitions. The stages exchange data through a shared directory,
+ * because a shuffle would store a copy of the history's outline for each pass.
  */
 final class SparkCheck {
     /** Serializes the data exchanged between driver and tasks, which is not {@link Serializable}. */
@@ -93,7 +93,9 @@ final class SparkCheck {
         }
     }
 
-    /** Copies the trace next to a history to the driver, which checks the invariants and the writes of external clients. */
+    /**
+     * Copies the trace next to a history to the driver, which checks the invariants and the writes of external clients.
+     */
     private Optional<java.nio.file.Path> localTrace(Path history) throws IOException {
         FileSystem files = history.getFileSystem(spark.hadoopConfiguration());
         for (String name : TraceFile.names(history.getName())) {

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
@@ -13,9 +12,9 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.verdict.AnomalyKind;
 
 /**
- * Checks what the brokers have stored about a group in one partition. {@code lost-commit}: the committed offset is below
- * an acknowledged commit, or a share group delivers an acknowledged record again. {@code group-skip}: the committed
- * offset is beyond a record that no member had received, and no recorded commit accounts for that.
+ * Checks what the brokers have stored about a group in one partition. {@code lost-commit}: the committed offset is
+ * below an acknowledged commit, or a share group delivers an acknowledged record again. {@code group-skip}: the
+ * committed offset is beyond a record that no member had received, and no recorded commit accounts for that.
  */
 final class CoordinatorState {
     private final PartitionFindings found;
@@ -108,7 +107,8 @@ final class CoordinatorState {
                 () -> found.evidence(
                         record.offset(),
                         partition.records().at(record.offset()),
-                        partition.clients().consumer(record.process()) + " of the share group received offset " + record.offset()
+                        partition.clients().consumer(record.process()) + " of the share group received offset "
+                                + record.offset()
                                 + " of " + partition.name() + " (" + partition.at(record.event())
                                 + "), although a member had acknowledged it ("
                                 + partition.at(record.acknowledged()) + ")",

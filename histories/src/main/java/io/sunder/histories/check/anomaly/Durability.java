@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what became of every acknowledged record of a partition. The count does not depend on who had read a record, or
- * under which kind of anomaly its loss is listed. A lost record that no checker has reported as missing gets a finding.
+ * Counts what became of every acknowledged record of a partition. The count does not depend on who had read a record,
+ * or under which kind of anomaly its loss is listed. A lost record that no checker has reported as missing gets a
+ * finding.
  */
 public final class Durability {
     /** What became of a record. If it has several copies, the first of their fates in this order applies. */

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.EndOffsets;
@@ -14,9 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Detects end offsets that are too low. {@code end-offset-regression}: the end offsets returned to one process decrease.
- * {@code stale-end-offset}: an end offset excludes a record that was committed before the request, as shown by an
- * acknowledgement with acks=all, a read, another end offset or a replica's high watermark.
+ * Detects end offsets that are too low. {@code end-offset-regression}: the end offsets returned to one process
+ * decrease. {@code stale-end-offset}: an end offset excludes a record that was committed before the request, as shown
+ * by an acknowledgement with acks=all, a read, another end offset or a replica's high watermark.
  */
 public final class EndOffsetOrder {
     private final PartitionCheck partition;
@@ -42,7 +41,9 @@ public final class EndOffsetOrder {
         }
     }
 
-    /** Returns whether a reported loss explains an end offset. Only a violation can stand for a forbidden end offset. */
+    /**
+     * Returns whether a reported loss explains an end offset. Only a violation can stand for a forbidden end offset.
+     */
     private boolean isConsequence(Ruling ruling, long fromOffset, long toOffset) {
         return records.firstBetween(fromOffset, toOffset, row -> {
                     boolean lost = partition.reportedRecords().lost(row);
@@ -65,7 +66,8 @@ public final class EndOffsetOrder {
                 () -> found.evidence(
                                 response.endOffset(),
                                 Records.NONE,
-                                partition.clients().consumer(response.process()) + " received end offset " + previous.endOffset()
+                                partition.clients().consumer(response.process()) + " received end offset "
+                                        + previous.endOffset()
                                         + " of "
                                         + partition.name() + " (" + partition.at(previous.event())
                                         + ") and later the smaller end offset " + response.endOffset() + " ("
@@ -91,7 +93,8 @@ public final class EndOffsetOrder {
 
     private AnomalyEvidence evidence(EndOffsets.Response response, Commitment commitment) {
         int row = committedRow(partition, commitment, response.endOffset());
-        String text = partition.clients().consumer(response.process()) + " received end offset " + response.endOffset() + " of "
+        String text = partition.clients().consumer(response.process()) + " received end offset " + response.endOffset()
+                + " of "
                 + partition.name() + " (" + partition.at(response.event()) + "; the end offset is exclusive), although "
                 + describe(partition, commitment, row) + " before the request";
         return found.evidence(
@@ -104,7 +107,10 @@ public final class EndOffsetOrder {
                 .withContext(response.requestEvent(), response.event());
     }
 
-    /** Returns the first record from an offset on that a commitment's event acknowledged or read, or {@link Records#NONE}. */
+    /**
+     * Returns the first record from an offset on that a commitment's event acknowledged or read, or
+     * {@link Records#NONE}.
+     */
     static int committedRow(PartitionCheck partition, Commitment commitment, long fromOffset) {
         Records records = partition.records();
         return records.firstBetween(

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.PartitionIndex.EpochStart;
 import io.sunder.histories.check.index.Records;
@@ -39,8 +38,8 @@ public final class EpochOrder {
                 ? Ruling.FORBIDDEN
                 : losses.ofRecordAt(before.offset()).or(() -> losses.ofRecordAt(start.offset()));
         if (!ruling.isPermitted()) {
-            String text = partition.clients().consumer(start.process()) + " read " + describe(partition, before) + " and then "
-                    + describe(partition, start);
+            String text = partition.clients().consumer(start.process()) + " read " + describe(partition, before)
+                    + " and then " + describe(partition, start);
             found.add(
                     AnomalyKind.EPOCH_REGRESSION,
                     ruling,

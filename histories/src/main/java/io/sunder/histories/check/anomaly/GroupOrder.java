@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
@@ -30,7 +29,8 @@ public final class GroupOrder {
     private final Records records;
     private final GroupProgress progress;
     /**
-     * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported separately.
+     * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported
+     * separately.
      */
     private final LongOpenHashSet lostCommitEvents = new LongOpenHashSet();
 
@@ -132,7 +132,10 @@ public final class GroupOrder {
         }
     }
 
-    /** Either the commit was lost, or the committed position was truncated and the member followed the truncation (KIP-320). */
+    /**
+     * Either the commit was lost, or the committed position was truncated and the member followed the truncation
+     * (KIP-320).
+     */
     private Ruling commitLoss(Commits.Floor commit, Move move) {
         return partition
                 .rules()
@@ -367,7 +370,8 @@ public final class GroupOrder {
                     () -> found.evidence(
                             records.offset(row),
                             row,
-                            partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed() + " of "
+                            partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed()
+                                    + " of "
                                     + partition.name() + " (" + partition.at(ahead.event())
                                     + "), although it had received no records from offset "
                                     + ahead.from() + " on; value " + partition.value(row) + " at offset "
@@ -378,6 +382,7 @@ public final class GroupOrder {
     }
 
     private String describeMember(Move move) {
-        return partition.clients().consumer(move.process()) + " of " + progress.group().describe();
+        return partition.clients().consumer(move.process()) + " of "
+                + progress.group().describe();
     }
 }

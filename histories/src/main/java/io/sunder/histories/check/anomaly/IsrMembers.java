@@ -16,9 +16,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Detects {@code incomplete-isr-member}: a replica's log ends before a committed record, or starts after one that it was
- * not entitled to delete, while the replica is in the ISR. A record is committed only once all in-sync replicas have
- * it, and any of them can be elected. There is one finding per replica and log end offset, and one for its log start.
+ * Detects {@code incomplete-isr-member}: a replica's log ends before a committed record, or starts after one that it
+ * was not entitled to delete, while the replica is in the ISR. A record is committed only once all in-sync replicas
+ * have it, and any of them can be elected. There is one finding per replica and log end offset, and one for its log
+ * start.
  */
 public final class IsrMembers {
     private IsrMembers() {}
@@ -86,8 +87,8 @@ public final class IsrMembers {
     }
 
     /**
-     * A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has rejoined.
-     * One that enters the ISR by an unclean election counts only after it has learned of that.
+     * A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has
+     * rejoined. One that enters the ISR by an unclean election counts only after it has learned of that.
      */
     private static boolean isIncomplete(PartitionCheck partition, LogEnd log, Commitment commitment) {
         PartitionTimeline timeline = partition.timeline();

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -20,14 +19,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Detects lost records. {@code lost-write}: an acknowledged record was never read, although a reader passed its offset or
- * the final read was complete; this is {@code legal-loss} if a clause permits it. {@code unseen}: an acknowledged record was
- * never read, and nothing shows that it is missing.
+ * Detects lost records. {@code lost-write}: an acknowledged record was never read, although a reader passed its offset
+ * or the final read was complete; this is {@code legal-loss} if a clause permits it. {@code unseen}: an acknowledged
+ * record was never read, and nothing shows that it is missing.
  *
  * <p>If other records of the same transaction were read, {@code TornTransactions} reports the record instead.
  *
- * <p>A reader that starts in the middle of the log proves nothing about earlier offsets. A reader has passed an offset only
- * if it started at the beginning, read on both sides of the offset, or read beyond it in a history that records no
+ * <p>A reader that starts in the middle of the log proves nothing about earlier offsets. A reader has passed an offset
+ * only if it started at the beginning, read on both sides of the offset, or read beyond it in a history that records no
  * assignments. What a reader found in a log that was discarded before the record was written proves nothing either.
  */
 public final class LostWrites {
@@ -62,7 +61,9 @@ public final class LostWrites {
                 .ifPresentOrElse(check::lostWithTopic, check::unread);
     }
 
-    /** Checks the acknowledged copies of values that were read at another offset. Only forbidden losses are reported. */
+    /**
+     * Checks the acknowledged copies of values that were read at another offset. Only forbidden losses are reported.
+     */
     public static void checkDuplicated(PartitionCheck partition, Report report) {
         LostWrites check = new LostWrites(partition, report, true);
         if (!check.records.secondOffsets().isEmpty()) {
@@ -87,7 +88,9 @@ public final class LostWrites {
                 && !partition.hasViolation(row);
     }
 
-    /** Returns the read that is declared complete, if it began after the record was acknowledged and did not return it. */
+    /**
+     * Returns the read that is declared complete, if it began after the record was acknowledged and did not return it.
+     */
     private Optional<CompleteRead> completeReadWithout(int row) {
         return partition
                 .index()
@@ -193,7 +196,9 @@ public final class LostWrites {
         lost(row, deletion(row, detectedEvent), detectedEvent, detail);
     }
 
-    /** Returns whether a reader received a record that was sent after this one was acknowledged. Used without offsets. */
+    /**
+     * Returns whether a reader received a record that was sent after this one was acknowledged. Used without offsets.
+     */
     private boolean isPassedInOrder(int row) {
         int later = partition.index().latestSentRead();
         return later != Records.NONE && records.invoked(later) > records.completed(row);
@@ -235,7 +240,10 @@ public final class LostWrites {
                 + partition.at(read.responseEvent()) + ")";
     }
 
-    /** Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be replicated. */
+    /**
+     * Rules on an acks=1 record that was never committed, and that nothing can have removed: it may still be
+     * replicated.
+     */
     private Ruling notReplicatedYet(int row, PartitionFinalRead read) {
         long missingEvent = partition.rules().copies().missingFromAllBy(row);
         boolean lostByAllReplicas = missingEvent != EventIndex.NEVER
@@ -283,7 +291,10 @@ public final class LostWrites {
         return ruling.isPermitted() ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE;
     }
 
-    /** Returns whether the value was read in another partition to which it was not sent, which is a violation of its own. */
+    /**
+     * Returns whether the value was read in another partition to which it was not sent, which is a violation of its
+     * own.
+     */
     private boolean isPhantomElsewhere(long value) {
         HistoryIndex history = partition.history();
         for (int other = 0; history.recordsSends() && other < history.partitionCount(); other++) {

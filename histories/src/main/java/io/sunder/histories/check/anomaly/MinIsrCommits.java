@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Detects records that were committed on fewer replicas than {@code min.insync.replicas}. {@code ack-below-min-isr}: a send
- * with acks=all succeeded ({@code Partition.appendRecordsToLeader} refuses it). {@code commit-below-min-isr}: a consumer
- * could read a record, although the high watermark must not advance below the minimum ISR if eligible leader replicas are
- * enabled (KIP-966).
+ * Detects records that were committed on fewer replicas than {@code min.insync.replicas}. {@code ack-below-min-isr}: a
+ * send with acks=all succeeded ({@code Partition.appendRecordsToLeader} refuses it). {@code commit-below-min-isr}: a
+ * consumer could read a record, although the high watermark must not advance below the minimum ISR if eligible leader
+ * replicas are enabled (KIP-966).
  */
 public final class MinIsrCommits {
     private MinIsrCommits() {}

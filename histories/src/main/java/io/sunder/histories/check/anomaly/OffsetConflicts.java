@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
@@ -27,8 +26,8 @@ import java.util.stream.IntStream;
  * Detects {@code inconsistent-offsets}: two values were read or acknowledged at one offset. There is one finding per
  * offset. Records that are already reported as lost do not count.
  *
- * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to one
- * reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
+ * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to
+ * one reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
  */
 public final class OffsetConflicts {
     private static final Ruling AFTER_LOSS = Ruling.permitted("the next record takes the offset of one that was lost");
@@ -141,7 +140,9 @@ public final class OffsetConflicts {
         }
     }
 
-    /** The logs must have diverged when both records had been seen. A later truncation explains only the loss of one. */
+    /**
+     * The logs must have diverged when both records had been seen. A later truncation explains only the loss of one.
+     */
     private Optional<Records.Conflict> unexplainedDivergence(long offset) {
         int[] rows = records.rowsAt(offset).toIntArray();
         if (IntStream.of(rows).anyMatch(partition::hasViolation)) {

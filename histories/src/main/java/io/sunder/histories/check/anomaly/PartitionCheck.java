@@ -1,7 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -24,6 +22,7 @@ import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
@@ -57,7 +56,9 @@ public final class PartitionCheck {
 
     private ReportedRecords newlyReported = new ReportedRecords();
 
-    /** The state that the checks of all partitions of a history share, and what the checkers of transactions examine. */
+    /**
+     * The state that the checks of all partitions of a history share, and what the checkers of transactions examine.
+     */
     public static final class Scope {
         private final HistoryIndex history;
         private final FindingContext context;
@@ -318,7 +319,8 @@ public final class PartitionCheck {
 
     /**
      * Returns the first record with the strictest ruling among the matching ones from {@code fromOffset} (inclusive) to
-     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling forbids the finding.
+     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling forbids the
+     * finding.
      */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
         List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0)));
@@ -352,8 +354,8 @@ public final class PartitionCheck {
     }
 
     /**
-     * Rules on a reader that passed a record because it was reset to the start of a log that a truncation then discarded.
-     * Such a position has no leader epoch, so the next leader cannot correct it (KIP-320).
+     * Rules on a reader that passed a record because it was reset to the start of a log that a truncation then
+     * discarded. Such a position has no leader epoch, so the next leader cannot correct it (KIP-320).
      */
     Ruling resetInDiscardedLog(int row, long positionEvent, long detectedEvent) {
         long offset = records().offset(row);
@@ -405,8 +407,9 @@ public final class PartitionCheck {
     }
 
     /**
-     * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the one
-     * that the reader received, and the reader's log must have had a marker or a cleaned record at the skipped offset.
+     * Rules on a skip by a reader of another log than the record's. A truncation must have removed the record or the
+     * one that the reader received, and the reader's log must have had a marker or a cleaned record at the skipped
+     * offset.
      */
     private Ruling skipInAnotherLog(int row, long toOffset, Absence absence) {
         long detectedEvent = absence.toEvent();
@@ -423,8 +426,8 @@ public final class PartitionCheck {
     }
 
     /**
-     * Returns whether a record can be used to check order: it was observed at a known offset of the current log, and has
-     * no violation. With acks=0 a send succeeds before the write, so only a read counts.
+     * Returns whether a record can be used to check order: it was observed at a known offset of the current log, and
+     * has no violation. With acks=0 a send succeeds before the write, so only a read counts.
      */
     boolean ordered(int row) {
         Records records = records();
@@ -445,8 +448,8 @@ public final class PartitionCheck {
     }
 
     /**
-     * Returns the {@linkplain #ordered ordered} row at or beyond an offset that was seen first, or {@link Records#NONE}. Call
-     * this only after all losses have been detected.
+     * Returns the {@linkplain #ordered ordered} row at or beyond an offset that was seen first, or
+     * {@link Records#NONE}. Call this only after all losses have been detected.
      */
     int firstSeenAtOrBeyond(long offset) {
         if (earliestSeen == null) {

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
@@ -214,9 +213,9 @@ public final class PollOrder {
     }
 
     private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
-        String text =
-                partition.clients().consumer(step.process()) + " read offset " + step.previousOffset() + " of " + partition.name()
-                        + first + " and then offset " + step.offset() + then + " (" + partition.at(step.event()) + ")";
+        String text = partition.clients().consumer(step.process()) + " read offset " + step.previousOffset() + " of "
+                + partition.name() + first + " and then offset " + step.offset() + then + " ("
+                + partition.at(step.event()) + ")";
         return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event())
                 .upTo(step.previousOffset());
     }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.GroupProgress;
@@ -205,7 +204,8 @@ public final class Processing {
                                 + " was consumed by two committed transactions of "
                                 + progress.group().describe() + ", of "
                                 + history.clients().producer(transactions.process(one.transaction()))
-                                + " and of " + history.clients().producer(transactions.process(other.transaction())) + " ("
+                                + " and of " + history.clients().producer(transactions.process(other.transaction()))
+                                + " ("
                                 + partition.at(first)
                                 + " and " + partition.at(second) + ")",
                         first,

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that offsets follow the send order. There is one finding per decrease, and each record is reported once, by
- * the first rule that applies. A send that timed out counts if its record was read. Lost records are skipped, because offset reuse has its own finding.
+ * the first rule that applies. A send that timed out counts if its record was read. Lost records are skipped, because
+ * offset reuse has its own finding.
  *
  * <ul>
  * <li>{@code nonmonotonic-send}: the acknowledged offsets of one process decrease. A process sends sequentially, so a
@@ -62,7 +62,9 @@ public final class SendOrder {
         report.compared(Guarantee.ORDER, check.countSuccessors(), "record");
     }
 
-    /** Counts the records that must follow another: one seen before their send, or one of their operation or producer. */
+    /**
+     * Counts the records that must follow another: one seen before their send, or one of their operation or producer.
+     */
     private long countSuccessors() {
         LongOpenHashSet producers = new LongOpenHashSet();
         long firstSeenEvent = EventIndex.NEVER;
@@ -117,7 +119,9 @@ public final class SendOrder {
         }
     }
 
-    /** Returns whether a record was certainly written before its send completed, and so before its process's next send. */
+    /**
+     * Returns whether a record was certainly written before its send completed, and so before its process's next send.
+     */
     private boolean isSequential(int row) {
         return records.acked(row)
                 && !records.duplicated(row)
@@ -299,15 +303,16 @@ public final class SendOrder {
                                 + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
                                 + ", which "
                                 + operation(row) + " sent, lies value " + partition.value(between) + " of "
-                                + partition.clients().producer(records.process(between)) + " at offset " + records.offset(between),
+                                + partition.clients().producer(records.process(between)) + " at offset "
+                                + records.offset(between),
                         records.invoked(row),
                         records.completed(row),
                         records.invoked(between)));
     }
 
     private String operation(int row) {
-        return (records.inTransaction(row) ? "the transaction of " : "") + partition.clients().producer(records.process(row)) + " ("
-                + partition.at(records.invoked(row)) + ")";
+        return (records.inTransaction(row) ? "the transaction of " : "")
+                + partition.clients().producer(records.process(row)) + " (" + partition.at(records.invoked(row)) + ")";
     }
 
     private void withinProducers() {

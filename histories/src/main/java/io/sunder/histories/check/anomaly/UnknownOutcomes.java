@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds the missing records of transactions that have an unknown outcome and had a record read. Under read_committed, that
- * read proves the commit, so all other records must become visible. They may do so later: the coordinator writes the
- * commit markers to one partition after another, and a partition returns nothing beyond an open transaction.
+ * Finds the missing records of transactions that have an unknown outcome and had a record read. Under read_committed,
+ * that read proves the commit, so all other records must become visible. They may do so later: the coordinator writes
+ * the commit markers to one partition after another, and a partition returns nothing beyond an open transaction.
  *
  * <p>A record is missing once a reader has passed it: the reader skipped its offset, or reached a record that was sent
  * after the transaction had ended. It is also missing if the final read lacks it and no open transaction can have held
@@ -119,7 +119,10 @@ public final class UnknownOutcomes {
                         row -> missing(row, cleanup().deletion(row, Absence.by(detectedEvent)), detectedEvent, detail));
     }
 
-    /** Returns an event by which the record was in the log. A producer flushes all records before it requests the commit. */
+    /**
+     * Returns an event by which the record was in the log. A producer flushes all records before it requests the
+     * commit.
+     */
     private long writtenBy(int row) {
         int transaction = records.operation(row);
         long seen = partition.scope().visible().firstSeen(transaction);

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * Detects {@code unstable-end-offset}. Under read_committed, an end offset is the first offset of the oldest open
- * transaction (Javadoc of {@code KafkaConsumer.endOffsets}). A transaction that later committed was certainly open until it
- * requested the commit. There is one finding per response.
+ * transaction (Javadoc of {@code KafkaConsumer.endOffsets}). A transaction that later committed was certainly open
+ * until it requested the commit. There is one finding per response.
  */
 public final class UnstableEndOffsets {
     private UnstableEndOffsets() {}

@@ -240,7 +240,9 @@ public final class ApplicationCheck {
         return results;
     }
 
-    /** A stall is the application's own only if the cluster had recovered, and the machine did not stand still since. */
+    /**
+     * A stall is the application's own only if the cluster had recovered, and the machine did not stand still since.
+     */
     private Optional<ResultAnomaly> stall() {
         boolean healthy = history.faults().notes().recoveryProblems().isEmpty()
                 && history.faults().notes().lastPauseEvent()

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a missing result may have been removed from an output topic. A removed result leaves an offset without a
- * result, and the topic's settings or a request must permit its removal.
+ * Decides whether a missing result may have been removed from an output topic. A removed result leaves an offset
+ * without a result, and the topic's settings or a request must permit its removal.
  */
 final class CleanedOutput {
     private final HistoryIndex history;
@@ -68,7 +68,8 @@ final class CleanedOutput {
     }
 
     /**
-     * Assigns a free offset to one missing result, and returns the doubt that it raises; empty if the result fits nowhere.
+     * Assigns a free offset to one missing result, and returns the doubt that it raises; empty if the result fits
+     * nowhere.
      *
      * @param sentEvent index of an event that preceded the result
      */

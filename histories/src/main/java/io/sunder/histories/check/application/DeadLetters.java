@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The inputs that an application has rejected, by their ids. An application that rejects whatever a fault makes fail has
- * lost those results, although it has kept their inputs.
+ * The inputs that an application has rejected, by their ids. An application that rejects whatever a fault makes fail
+ * has lost those results, although it has kept their inputs.
  *
  * @param excused those that need no result
  * @param objection why the others do need one; it follows "is a dead letter"

@@ -11,7 +11,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The records that carry the id of an input: in its input topic, in the outputs, and in the topics between programs. */
+/**
+ * The records that carry the id of an input: in its input topic, in the outputs, and in the topics between programs.
+ */
 final class InputPlaces {
     private final Inputs inputs;
     private final Map<String, List<Position>> byId = new HashMap<>();

@@ -119,8 +119,8 @@ final class Inputs {
     }
 
     /**
-     * An input with an unknown outcome was accepted if any output has its result. The others must then have it too, which
-     * is the purpose of an outbox. It may have been processed after later inputs, so it has no order.
+     * An input with an unknown outcome was accepted if any output has its result. The others must then have it too,
+     * which is the purpose of an outbox. It may have been processed after later inputs, so it has no order.
      */
     private void addSent(List<Recorded<InputSent>> sends, Set<String> withResult) {
         Map<String, Long> keyIds = new HashMap<>();
@@ -293,7 +293,9 @@ final class Inputs {
                         input.fate == Fate.REMOVED || input.copies > 1 || (input.isSent() && input.isOptional()));
     }
 
-    /** Returns the offsets at which the broker replaced an input. A consumer may skip or repeat records because of it. */
+    /**
+     * Returns the offsets at which the broker replaced an input. A consumer may skip or repeat records because of it.
+     */
     Set<Long> reusedOffsets(String partition) {
         return reusedOffsets.getOrDefault(partition, Set.of());
     }

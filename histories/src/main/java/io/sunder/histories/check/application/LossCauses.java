@@ -106,7 +106,9 @@ final class LossCauses {
                 .or(() -> Optional.of(dropped(loss)));
     }
 
-    /** Returns when the result of the next input that has one was written, or the maximum if the trace does not show it. */
+    /**
+     * Returns when the result of the next input that has one was written, or the maximum if the trace does not show it.
+     */
     private long nextResultSequence(Loss loss) {
         return finishedOffsets(loss.input.partition()).values().stream()
                 .flatMap(offsets -> Stream.ofNullable(offsets.higher(loss.input.offset())))
@@ -193,8 +195,8 @@ final class LossCauses {
     }
 
     /**
-     * The end of an instance explains a loss only if the result was still outstanding: in some output partition, none of
-     * the later inputs that the instance committed has a result either.
+     * The end of an instance explains a loss only if the result was still outstanding: in some output partition, none
+     * of the later inputs that the instance committed has a result either.
      */
     private Optional<Cause> interrupted(Loss loss) {
         long committedEnd = activity.apply(loss.input.partition()).highestCommitOf(loss.instance());

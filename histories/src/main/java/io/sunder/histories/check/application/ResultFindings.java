@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Groups the anomalies of an application by output, kind, class, partition and cause. Each group becomes one extent and one
- * example, at the same position in their lists, so that the verdict has every cause.
+ * Groups the anomalies of an application by output, kind, class, partition and cause. Each group becomes one extent and
+ * one example, at the same position in their lists, so that the verdict has every cause.
  */
 final class ResultFindings {
     private record Key(AnomalyKind kind, AnomalyClass anomalyClass, String partition, List<?> circumstances) {}

@@ -1,7 +1,5 @@
 package io.sunder.histories.check.cluster;
 
-import io.sunder.histories.verdict.UnknownReason;
-import java.util.function.Consumer;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -13,13 +11,18 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Checks the observer's {@code node}, {@code recovery} and {@code quorum} events. It needs no records, so it runs after all passes. */
+/**
+ * Checks the observer's {@code node}, {@code recovery} and {@code quorum} events. It needs no records, so it runs after
+ * all passes.
+ */
 public final class ClusterHealth {
     private ClusterHealth() {}
 
@@ -30,8 +33,9 @@ public final class ClusterHealth {
     }
 
     /**
-     * Returns whether the cluster failed to heal a fault after one of the fault's own nodes had violated a guarantee. The
-     * failure is then part of that violation: a leader that ignores its removal, for example, cannot be added again.
+     * Returns whether the cluster failed to heal a fault after one of the fault's own nodes had violated a guarantee.
+     * The failure is then part of that violation: a leader that ignores its removal, for example, cannot be added
+     * again.
      */
     public static boolean explainsFailedHeal(HistoryIndex history, RecordedFault fault) {
         return history.faults().healFailedInCluster(fault)

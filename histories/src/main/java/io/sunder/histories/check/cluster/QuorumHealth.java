@@ -77,9 +77,9 @@ final class QuorumHealth {
     }
 
     /**
-     * A leader resigns when its own removal is committed (KIP-853). Its own description of the quorum shows if it has not. So does
-     * a write that it acknowledges, but voter sets are observed late, and only the last one proves that the controller had not
-     * been added again.
+     * A leader resigns when its own removal is committed (KIP-853). Its own description of the quorum shows if it has
+     * not. So does a write that it acknowledges, but voter sets are observed late, and only the last one proves that
+     * the controller had not been added again.
      */
     private void checkRemovedLeader(Map<Long, QuorumEvent> events) {
         List<Integer> voters = List.of();

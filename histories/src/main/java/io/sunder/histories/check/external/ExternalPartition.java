@@ -150,7 +150,8 @@ final class ExternalPartition {
 
     /**
      * Returns whether a batch was deleted, and not truncated: a truncation leaves no hole, and does not raise the log
-     * start offset. The trace has neither the keys of records nor DeleteRecords requests, so every deletion is accepted.
+     * start offset. The trace has neither the keys of records nor DeleteRecords requests, so every deletion is
+     * accepted.
      */
     private boolean isDeleted(ProducedBatch batch) {
         return batch.acknowledgement().sequence() < trace.deletionSequence(HeaderTopic.nameOf(name))
@@ -161,8 +162,8 @@ final class ExternalPartition {
     }
 
     /**
-     * Returns whether the log has a batch at its offsets. A broker that rewrites a batch changes its CRC, so a batch that
-     * no request had is taken for this one unless it was appended in another leader's epoch, or in a later one.
+     * Returns whether the log has a batch at its offsets. A broker that rewrites a batch changes its CRC, so a batch
+     * that no request had is taken for this one unless it was appended in another leader's epoch, or in a later one.
      */
     private boolean survived(ProducedBatch batch) {
         Optional<TracedBatch> found = log.at(batch.baseOffset()).filter(ExternalPartition::isData);
@@ -197,8 +198,8 @@ final class ExternalPartition {
     }
 
     /**
-     * Without idempotence, two sends of the same content in one millisecond give equal batches. A client retries a batch
-     * that the broker has acknowledged only if it has closed that connection before it read the response.
+     * Without idempotence, two sends of the same content in one millisecond give equal batches. A client retries a
+     * batch that the broker has acknowledged only if it has closed that connection before it read the response.
      */
     private static boolean mayBeRetryOf(ProducedBatch earlier, ProducedBatch batch) {
         return batch.identity().isIdempotent()

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Indexes the batches of external clients as the sends and the final read of a partition, so that the rules for recorded
- * sends apply to them. A batch is one row, at its last offset: a truncation removes it entirely or not at all.
+ * Indexes the batches of external clients as the sends and the final read of a partition, so that the rules for
+ * recorded sends apply to them. A batch is one row, at its last offset: a truncation removes it entirely or not at all.
  *
  * <p>A message lies between two events. Its send is therefore invoked at the last event before its first attempt, and
  * completed at the first event that certainly follows its acknowledgement.

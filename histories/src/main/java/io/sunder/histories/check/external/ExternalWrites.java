@@ -38,9 +38,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Checks the writes of external clients, which only the protocol trace shows. An acknowledged batch must be in the final
- * log at its offsets, a batch must be there only once unless its producer is not idempotent, and a commit marker must follow the batches of a
- * transaction whose commit was acknowledged.
+ * Checks the writes of external clients, which only the protocol trace shows. An acknowledged batch must be in the
+ * final log at its offsets, a batch must be there only once unless its producer is not idempotent, and a commit marker
+ * must follow the batches of a transaction whose commit was acknowledged.
  *
  * <p>A client can have any id, so its writes are recognized by their partition: the history has no sends to it.
  */

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Collects the writes of external clients from the entries of a trace. A response counts only if a broker sent it and the
- * link passed it on, because a client retries a write whose acknowledgement it did not receive.
+ * Collects the writes of external clients from the entries of a trace. A response counts only if a broker sent it and
+ * the link passed it on, because a client retries a write whose acknowledgement it did not receive.
  */
 public final class ProducedBatches implements Consumer<TraceEntry> {
     /** The leader of an epoch, and the sequence number of the entry before which no broker was in that epoch. */
@@ -43,7 +43,9 @@ public final class ProducedBatches implements Consumer<TraceEntry> {
         private final Map<Identity, Integer> refused = new HashMap<>();
         private long unacknowledgedRecords;
 
-        /** Returns the acknowledged batches in order. A batch that was acknowledged twice at one offset appears once. */
+        /**
+         * Returns the acknowledged batches in order. A batch that was acknowledged twice at one offset appears once.
+         */
         public List<ProducedBatch> acknowledged() {
             return List.copyOf(acknowledged.values());
         }

@@ -106,7 +106,10 @@ public final class AnomalyLocations {
                         onlyClaimed.get(i)));
     }
 
-    /** Returns the election and the truncations that removed a range of offsets, by time; empty if the history records none. */
+    /**
+     * Returns the election and the truncations that removed a range of offsets, by time; empty if the history records
+     * none.
+     */
     public static List<Cause> causesOfLoss(
             HistoryIndex history, String partition, OffsetRange offsets, long writtenNanos, long detectedNanos) {
         Causes causes = new Causes(

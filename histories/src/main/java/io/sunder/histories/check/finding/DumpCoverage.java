@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  *
  * @param compared the offsets that several dumps cover, ascending
  * @param alone the offsets that only one dump covers, ascending
- * @param producerBatches the number of batches that follow another of their producer, without the copies on other replicas
+ * @param producerBatches the number of batches that follow another of their producer, without the copies on other
+ *     replicas
  * @param markers the number of transaction markers, likewise
  */
 public record DumpCoverage(

@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Receives the output of {@link Checker}s, and applies the claim to their findings. It counts all findings and keeps the
- * first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
+ * Receives the output of {@link Checker}s, and applies the claim to their findings. It counts all findings and keeps
+ * the first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
  * thread-safe.
  */
 public final class Report {

@@ -63,7 +63,9 @@ public final class ReportedRecords {
         return skipped.containsKey(group) && skipped.get(group).has(offset);
     }
 
-    /** Returns whether the record is missing, and the evidence does not show whether the cleanup policy explains that. */
+    /**
+     * Returns whether the record is missing, and the evidence does not show whether the cleanup policy explains that.
+     */
     public boolean mayBeLost(int row) {
         return doubtful.get(row);
     }
@@ -79,7 +81,9 @@ public final class ReportedRecords {
         }
     }
 
-    /** Returns whether another record took the offset of this one, even if the cleanup policy has deleted both since. */
+    /**
+     * Returns whether another record took the offset of this one, even if the cleanup policy has deleted both since.
+     */
     public boolean replaced(int row) {
         return replaced.get(row);
     }

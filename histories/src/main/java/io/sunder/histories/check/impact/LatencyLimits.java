@@ -22,9 +22,9 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Detects {@code slow-sends}: a percentile of the latency exceeds the header's limit. Each fault, each recovery and the time
- * without faults is judged by itself, so that a long run cannot hide a slow part. A send that was not acknowledged counts
- * as slower than any limit; otherwise a timeout would improve the percentile.
+ * Detects {@code slow-sends}: a percentile of the latency exceeds the header's limit. Each fault, each recovery and the
+ * time without faults is judged by itself, so that a long run cannot hide a slow part. A send that was not acknowledged
+ * counts as slower than any limit; otherwise a timeout would improve the percentile.
  */
 public final class LatencyLimits {
     /** The place of the findings, which concern all partitions. */

@@ -21,8 +21,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the reason for one outage. At each moment a partition has at most one obstacle: it has no leader, too few replicas
- * are in sync, or a fault affects its leader or another member of its ISR. The reason is the obstacle that lasted longest.
+ * Finds the reason for one outage. At each moment a partition has at most one obstacle: it has no leader, too few
+ * replicas are in sync, or a fault affects its leader or another member of its ISR. The reason is the obstacle that
+ * lasted longest.
  */
 public final class OutageReasons {
     private final HistoryIndex history;

@@ -28,8 +28,8 @@ final class SendTotals {
     record Part(int period, boolean recovery) {}
 
     /**
-     * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and each
-     * slot in which the harness was suspended. Failures count everywhere.
+     * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and
+     * each slot in which the harness was suspended. Failures count everywhere.
      */
     static Map<Part, SendTotals> byPart(HistoryIndex history) {
         Map<Part, SendTotals> totals = new LinkedHashMap<>();

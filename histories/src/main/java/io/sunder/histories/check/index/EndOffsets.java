@@ -32,7 +32,9 @@ public final class EndOffsets {
     private int size;
     private boolean offsetsUnknown;
 
-    /** Adds a response; {@code knownEndOffset} is the end of all offsets that any event had shown before the request. */
+    /**
+     * Adds a response; {@code knownEndOffset} is the end of all offsets that any event had shown before the request.
+     */
     void add(Response response, long knownEndOffset) {
         requestEvents.add(response.requestEvent);
         events.add(response.event);
@@ -76,7 +78,10 @@ public final class EndOffsets {
         return regressions;
     }
 
-    /** Returns the responses that exclude an offset that some event may have shown before the request. Only these can be stale. */
+    /**
+     * Returns the responses that exclude an offset that some event may have shown before the request. Only these can be
+     * stale.
+     */
     public List<Response> belowKnownOffsets() {
         return belowKnownOffsets;
     }

@@ -185,9 +185,9 @@ public final class FinalReads {
     }
 
     /**
-     * Returns a later read of a replica that shows why a reader received nothing from an offset to the end offset: no record
-     * is left there. The leader's log decides or, if it was not read, all those that were. Whether the removal was legal is
-     * for the rules to say.
+     * Returns a later read of a replica that shows why a reader received nothing from an offset to the end offset: no
+     * record is left there. The leader's log decides or, if it was not read, all those that were. Whether the removal
+     * was legal is for the rules to say.
      */
     private static Optional<ObservedLog> emptyTail(PartitionIndex index, long from, EndOffsetResponse end, int leader) {
         List<ObservedLog> later = index.replicas().logs().stream()

@@ -51,7 +51,9 @@ final class GroupMember {
         /** In a share group, the index of an event that preceded the fetch of these records. */
         long fetchedAfter;
 
-        /** The first offset of the polls of the last transaction, if it did not commit; otherwise {@link Records#NONE}. */
+        /**
+         * The first offset of the polls of the last transaction, if it did not commit; otherwise {@link Records#NONE}.
+         */
         long aborted = Records.NONE;
 
         void reset() {

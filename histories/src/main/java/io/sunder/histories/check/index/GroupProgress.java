@@ -115,7 +115,10 @@ public final class GroupProgress {
         continuedPolls++;
     }
 
-    /** Returns the number of polls that had to continue at their member's position, since no rebalance can have moved it. */
+    /**
+     * Returns the number of polls that had to continue at their member's position, since no rebalance can have moved
+     * it.
+     */
     public long continuedPolls() {
         return continuedPolls;
     }
@@ -139,7 +142,9 @@ public final class GroupProgress {
         comparedCommits++;
     }
 
-    /** Returns how often a member's start, or an offset from the coordinator, was compared with what the group had done. */
+    /**
+     * Returns how often a member's start, or an offset from the coordinator, was compared with what the group had done.
+     */
     public long comparedCommits() {
         return comparedCommits;
     }

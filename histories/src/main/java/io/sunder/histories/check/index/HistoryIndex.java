@@ -1,6 +1,5 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.progress.ProgressTracker;
@@ -11,6 +10,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
 import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
@@ -314,7 +314,10 @@ public final class HistoryIndex implements HistoryVisitor {
         return header.map(HistoryHeader::expectations).orElseGet(Expectations::none);
     }
 
-    /** Returns whether all sends are recorded. If not, a value without a send is not a phantom, and a gap proves nothing. */
+    /**
+     * Returns whether all sends are recorded. If not, a value without a send is not a phantom, and a gap proves
+     * nothing.
+     */
     public boolean recordsSends() {
         return sends.any() && expectations().sends();
     }

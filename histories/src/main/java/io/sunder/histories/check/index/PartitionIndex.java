@@ -52,7 +52,8 @@ public final class PartitionIndex {
             boolean ofGroup) {}
 
     /**
-     * A reader reported that the log was truncated at or below {@code lastOffset}, the last record that it had received.
+     * A reader reported that the log was truncated at or below {@code lastOffset}, the last record that it had
+     * received.
      *
      * @param divergentOffset the first offset that was removed, or {@link Event#UNKNOWN_OFFSET}
      * @param inherited whether another member of its group had read the record
@@ -236,7 +237,9 @@ public final class PartitionIndex {
         return lastAcknowledgementEvent;
     }
 
-    /** Remembers the {@link #knownEndOffset} at the invocation of a send that was not acknowledged, in case it is read. */
+    /**
+     * Remembers the {@link #knownEndOffset} at the invocation of a send that was not acknowledged, in case it is read.
+     */
     void mayBeWritten(int row, long knownEndBefore) {
         knownEndAtUnacknowledgedSend.put(row, knownEndBefore);
     }

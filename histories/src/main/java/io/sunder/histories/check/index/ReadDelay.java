@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Measures how long one consumer or group waits for the acknowledged records of one partition, from the event that
- * positions it until it seeks or stops polling. Only the first delivery of a record that was sent in that period counts.
- * Older records are a backlog: until the consumer has passed them, each poll that returns some restarts the wait.
+ * positions it until it seeks or stops polling. Only the first delivery of a record that was sent in that period
+ * counts. Older records are a backlog: until the consumer has passed them, each poll that returns some restarts the
+ * wait.
  */
 public final class ReadDelay {
     private final Waiter consumer;
@@ -137,7 +138,10 @@ public final class ReadDelay {
         return new Wait(consumer, row, pollEvent, fromNanos, pollNanos, pollNanos - fromNanos);
     }
 
-    /** Returns the matching row that was acknowledged first before an event, from the first one that is awaited on, or {@link Records#NONE}. */
+    /**
+     * Returns the matching row that was acknowledged first before an event, from the first one that is awaited on, or
+     * {@link Records#NONE}.
+     */
     private int firstAcknowledged(long beforeEvent, IntPredicate filter) {
         long event = beforeEvent;
         int first = Records.NONE;
@@ -173,7 +177,8 @@ public final class ReadDelay {
     }
 
     /**
-     * Returns the waits of an ended period that were the longest so far, including that for a record which never arrived.
+     * Returns the waits of an ended period that were the longest so far, including that for a record which never
+     * arrived.
      *
      * @param exists whether a row is still in the log
      * @param deletedNanos the time at which the topic was deleted, or {@link Long#MAX_VALUE}

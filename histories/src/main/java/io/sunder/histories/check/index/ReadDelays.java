@@ -1,8 +1,7 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.Event;
@@ -43,7 +42,10 @@ final class ReadDelays {
             this.name = name;
         }
 
-        /** Returns the delay for one partition of a poll. Without rebalance events, a group waits from its subscription on. */
+        /**
+         * Returns the delay for one partition of a poll. Without rebalance events, a group waits from its subscription
+         * on.
+         */
         ReadDelay delay(Event poll, int group) {
             int partition = poll.groupPartition(group);
             ReadDelay delay = delays.get(partition);
@@ -96,7 +98,9 @@ final class ReadDelays {
         return consumer;
     }
 
-    /** Processes an assignment or a subscription. Without a seek, a partition that stays assigned keeps its position. */
+    /**
+     * Processes an assignment or a subscription. Without a seek, a partition that stays assigned keeps its position.
+     */
     void assigned(Event event) {
         Consumer consumer = consumer(event.process());
         boolean assigns = event.kind() == OperationKind.ASSIGN;

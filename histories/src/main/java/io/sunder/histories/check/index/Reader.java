@@ -48,7 +48,9 @@ final class Reader {
         private long highestOffset = NO_OFFSET;
         private long highestInPoll = NO_OFFSET;
 
-        /** The highest offset since the reader last went back between polls. The log beyond it may be another one now. */
+        /**
+         * The highest offset since the reader last went back between polls. The log beyond it may be another one now.
+         */
         private long highestSinceRewind = NO_OFFSET;
 
         private int highestRow = Records.NONE;
@@ -119,9 +121,9 @@ final class Reader {
     }
 
     /**
-     * Records a truncation that the client reported, and returns whether it removed a record that the reader had received,
-     * or that its group had received before the reader took over the position.
-     * It may also have removed only markers and aborted records, which the position had passed.
+     * Records a truncation that the client reported, and returns whether it removed a record that the reader had
+     * received, or that its group had received before the reader took over the position. It may also have removed only
+     * markers and aborted records, which the position had passed.
      */
     boolean onTruncation(PartitionIndex index, int partition, TruncatedPosition reported, long event) {
         Position at = position(partition);
@@ -154,7 +156,10 @@ final class Reader {
         return at.truncated;
     }
 
-    /** Returns the record with the highest offset among those that were read in a truncated range, or {@link Records#NONE}. */
+    /**
+     * Returns the record with the highest offset among those that were read in a truncated range, or
+     * {@link Records#NONE}.
+     */
     private static int lastRead(Records records, TruncatedPosition reported) {
         return IntStream.range(0, records.size())
                 .filter(row -> records.wasRead(row)

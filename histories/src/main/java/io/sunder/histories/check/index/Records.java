@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A column-oriented table of the records of one partition. Each row is one occurrence of a value at an offset, in order
- * of first appearance. A value that is observed at a further offset gets a further row, a <em>copy</em>, which shares the
- * send of the original row but has its own offset and reads. Several rows can have the same offset.
+ * of first appearance. A value that is observed at a further offset gets a further row, a <em>copy</em>, which shares
+ * the send of the original row but has its own offset and reads. Several rows can have the same offset.
  *
  * <p>Lookups by value and by offset use hash tables, so offsets may be arbitrarily large.
  */
@@ -169,7 +169,9 @@ public final class Records {
         }
     }
 
-    /** Returns the latest event after which a reader certainly fetched a record that was sent earlier, or {@link #NONE}. */
+    /**
+     * Returns the latest event after which a reader certainly fetched a record that was sent earlier, or {@link #NONE}.
+     */
     public long fetchedAfter(int row) {
         return fetchedAfter.get(row, NONE);
     }
@@ -369,7 +371,9 @@ public final class Records {
         return has(row, DUPLICATED) ? has(row, ACKED_WITH_OFFSET) : has(row, ACKED);
     }
 
-    /** Returns the invocation index of the most recently sent record that was read below an offset, or {@link #NONE}. */
+    /**
+     * Returns the invocation index of the most recently sent record that was read below an offset, or {@link #NONE}.
+     */
     public long latestSentRead(long belowOffset) {
         long latest = NONE;
         for (int row = 0; row < size; row++) {
@@ -496,8 +500,8 @@ public final class Records {
     }
 
     /**
-     * Returns the first matching row at an offset from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive), or
-     * {@link #NONE}. Call this only after the history has been indexed.
+     * Returns the first matching row at an offset from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive),
+     * or {@link #NONE}. Call this only after the history has been indexed.
      */
     public int firstBetween(long fromOffset, long toOffset, IntPredicate filter) {
         long[] sorted = sortedOffsets();
@@ -512,7 +516,10 @@ public final class Records {
         return NONE;
     }
 
-    /** Calls the consumer with each row at an offset from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). */
+    /**
+     * Calls the consumer with each row at an offset from {@code fromOffset} (inclusive) to {@code toOffset}
+     * (exclusive).
+     */
     public void forEachBetween(long fromOffset, long toOffset, IntConsumer consumer) {
         firstBetween(fromOffset, toOffset, row -> {
             consumer.accept(row);

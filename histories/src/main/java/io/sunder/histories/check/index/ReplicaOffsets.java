@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The offsets at which one read of a replica found records. They are stored as ranges, so most reads need two numbers. */
+/**
+ * The offsets at which one read of a replica found records. They are stored as ranges, so most reads need two numbers.
+ */
 public final class ReplicaOffsets {
     private final long requestEvent;
     private final long event;
@@ -79,8 +81,8 @@ public final class ReplicaOffsets {
     }
 
     /**
-     * Returns whether the log started at its high watermark. A reader overlaps its previous read, so below that read's high
-     * watermark, {@code start} may be the reader's choice.
+     * Returns whether the log started at its high watermark. A reader overlaps its previous read, so below that read's
+     * high watermark, {@code start} may be the reader's choice.
      */
     public boolean isEmptiedAfter(Optional<ReplicaOffsets> previous) {
         return bounds.length == 0

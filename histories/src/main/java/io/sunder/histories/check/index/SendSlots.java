@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.IntCountsHistogram;
 
 /**
- * Counts the sends of all partitions in consecutive slots of time, in memory that grows only with the number of faults. A
- * slot starts with the first acknowledgement, whenever a fault begins or ends, and when the cluster has recovered. How
- * long a recovery takes is known only afterwards, so further slots start at doubling intervals after each heal.
+ * Counts the sends of all partitions in consecutive slots of time, in memory that grows only with the number of faults.
+ * A slot starts with the first acknowledgement, whenever a fault begins or ends, and when the cluster has recovered.
+ * How long a recovery takes is known only afterwards, so further slots start at doubling intervals after each heal.
  */
 public final class SendSlots {
     private static final long FIRST_INTERVAL_NANOS = 250_000_000;

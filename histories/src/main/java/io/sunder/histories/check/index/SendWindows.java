@@ -82,8 +82,8 @@ public final class SendWindows {
     }
 
     /**
-     * Returns the availability for sends, listing the windows that exceed the limit. Harness pauses, and the time that clients
-     * need to recover from them, do not count towards a window's length.
+     * Returns the availability for sends, listing the windows that exceed the limit. Harness pauses, and the time that
+     * clients need to recover from them, do not count towards a window's length.
      */
     public Availability availability(long limitMs, List<HarnessPause> harnessPauses) {
         List<Availability.Window> windows = new ArrayList<>();

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that a coordinator acknowledges a write to its partition only after the ISR has it. The response has no offset.
- * But the record comes after all those that the coordinator had sent to its followers when the request arrived, so the
- * acknowledgement claims that the next offset is committed. That bound holds only until the coordinator truncates its log.
+ * Checks that a coordinator acknowledges a write to its partition only after the ISR has it. The response has no
+ * offset. But the record comes after all those that the coordinator had sent to its followers when the request arrived,
+ * so the acknowledgement claims that the next offset is committed. That bound holds only until the coordinator
+ * truncates its log.
  */
 final class CoordinatorWrites {
     /** A request, with the lowest offset that its record can get in the leadership that its receiver had then. */

@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Passes on the positions in the Fetch requests of followers, at a cost that follows the changes and not the partitions.
+ * Passes on the positions in the Fetch requests of followers, at a cost that follows the changes and not the
+ * partitions.
  *
- * <p>Each request repeats the position of every partition in its session. While nothing else happens to a partition, these
- * repetitions all say the same. So only two of them are passed on: the first after anything has happened to the partition,
- * and the last before the next thing happens.
+ * <p>Each request repeats the position of every partition in its session. While nothing else happens to a partition,
+ * these repetitions all say the same. So only two of them are passed on: the first after anything has happened to the
+ * partition, and the last before the next thing happens.
  */
 final class FollowerSessions {
     /** The thread of a follower that fetches from one leader. It has one connection at a time. */

@@ -103,8 +103,8 @@ public final class InvariantCheck {
     }
 
     /**
-     * Returns why the check ended early, unless it was never possible: the nodes use another protocol, the recorded part
-     * of the run shows no followers, or their fetches have no leader epochs.
+     * Returns why the check ended early, unless it was never possible: the nodes use another protocol, the recorded
+     * part of the run shows no followers, or their fetches have no leader epochs.
      */
     private static Optional<String> lostEvidence(TraceSummary summary, TraceMonitor monitor) {
         if (monitor.gap().isPresent()) {

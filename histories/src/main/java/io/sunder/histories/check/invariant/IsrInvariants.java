@@ -185,9 +185,9 @@ final class IsrInvariants {
     }
 
     /**
-     * Under the registration of its earlier incarnation, a broker counts as in sync, but cannot lead (KIP-903). Its join
-     * is harmless if it registers in time, since it has the records. It is a violation once the partition needs a leader
-     * and has none. Must follow {@link #ofState}.
+     * Under the registration of its earlier incarnation, a broker counts as in sync, but cannot lead (KIP-903). Its
+     * join is harmless if it registers in time, since it has the records. It is a violation once the partition needs a
+     * leader and has none. Must follow {@link #ofState}.
      */
     Optional<BrokenInvariant> ofLeader(int leader) {
         unregisteredJoins
@@ -244,8 +244,8 @@ final class IsrInvariants {
     }
 
     /**
-     * Within a leader epoch, only a request adds a member. It must be based on the state that it replaces (KIP-497), and
-     * on the member's current registration (KIP-903). Must be called before the partition applies the record.
+     * Within a leader epoch, only a request adds a member. It must be based on the state that it replaces (KIP-497),
+     * and on the member's current registration (KIP-903). Must be called before the partition applies the record.
      */
     Optional<BrokenInvariant> ofStaleRequest(MetadataChange change, MetadataChange.Partition state) {
         MetadataChange.Partition before = partition.logged();

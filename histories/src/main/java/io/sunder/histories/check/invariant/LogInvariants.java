@@ -23,8 +23,8 @@ final class LogInvariants {
     }
 
     /**
-     * Checks a leader that has started to serve. It has all committed records ({@code LeaderCompletenessProperty} in the TLA+
-     * specification of KIP-966), unless the contract permits its election to lose some.
+     * Checks a leader that has started to serve. It has all committed records ({@code LeaderCompletenessProperty} in
+     * the TLA+ specification of KIP-966), unless the contract permits its election to lose some.
      */
     Optional<BrokenInvariant> ofLeader(LeaderTenure leadership, TraceMessage response) {
         Optional<LeaderTenure> predecessor = partition.predecessor(leadership);
@@ -99,8 +99,8 @@ final class LogInvariants {
     }
 
     /**
-     * Finds the cause of a response that shows that a leader has lost its own epoch. Only a truncation removes an epoch,
-     * and a late response to its last fetch as a follower causes one (KAFKA-13207).
+     * Finds the cause of a response that shows that a leader has lost its own epoch. Only a truncation removes an
+     * epoch, and a late response to its last fetch as a follower causes one (KAFKA-13207).
      */
     Optional<BrokenInvariant> ofLostEpoch(LeaderTenure leadership, TraceMessage response, int epoch) {
         TracedReplica leader = leadership.leader();
@@ -138,8 +138,9 @@ final class LogInvariants {
      * Checks the latest fetch of a follower, which the leader has served. Up to the fetch offset, the two logs are then
      * the same ({@code LogMatchingProperty} in the TLA+ specification of KIP-966; KIP-101, KIP-279).
      *
-     * <p>The leader cannot compare records before its log start offset, and its response makes the follower delete them. A
-     * follower with an empty log starts again at a batch that begins before its fetch offset ({@code Partition.appendRecordsToFollowerOrFutureReplica}).
+     * <p>The leader cannot compare records before its log start offset, and its response makes the follower delete
+     * them. A follower with an empty log starts again at a batch that begins before its fetch offset
+     * ({@code Partition.appendRecordsToFollowerOrFutureReplica}).
      */
     Optional<BrokenInvariant> ofAcceptedFetch(
             LeaderTenure leadership,

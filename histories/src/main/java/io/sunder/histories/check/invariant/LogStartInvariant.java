@@ -53,8 +53,8 @@ final class LogStartInvariant {
     }
 
     /**
-     * A truncation below the log start offset leaves an empty log, which other invariants judge. The trace can miss that
-     * state if the replica then leads, which takes an unclean election.
+     * A truncation below the log start offset leaves an empty log, which other invariants judge. The trace can miss
+     * that state if the replica then leads, which takes an unclean election.
      */
     private boolean mayHaveReplacedLog(TracedReplica follower, TraceMessage request, FetchApi.Position position) {
         return position.logStartOffset() == position.fetchOffset()

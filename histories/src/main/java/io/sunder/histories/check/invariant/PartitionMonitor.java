@@ -263,9 +263,9 @@ final class PartitionMonitor {
     }
 
     /**
-     * Checks the error OFFSET_OUT_OF_RANGE in a response to a follower. For a fetch with a last fetched epoch, an offset
-     * beyond the log gives a diverging epoch instead. So the offset was deleted, or the end of that epoch is undefined
-     * ({@code Partition.readRecords}).
+     * Checks the error OFFSET_OUT_OF_RANGE in a response to a follower. For a fetch with a last fetched epoch, an
+     * offset beyond the log gives a diverging epoch instead. So the offset was deleted, or the end of that epoch is
+     * undefined ({@code Partition.readRecords}).
      */
     void onFollowerOutOfRange(TraceMessage response, FetchApi.Position position) {
         logStarts.onOffsetUnavailable(response.toNode());
@@ -278,8 +278,8 @@ final class PartitionMonitor {
     }
 
     /**
-     * Applies the error OFFSET_MOVED_TO_TIERED_STORAGE. Before its next fetch, the follower may replace its log with the
-     * state at the end of a remote segment, which also becomes its high watermark ({@code TierStateMachine}).
+     * Applies the error OFFSET_MOVED_TO_TIERED_STORAGE. Before its next fetch, the follower may replace its log with
+     * the state at the end of a remote segment, which also becomes its high watermark ({@code TierStateMachine}).
      */
     void onMovedToRemoteStore(TraceMessage response, FetchApi.Position position) {
         if (response.handling() != Handling.DROPPED) {

@@ -18,8 +18,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Checks that coordinators accept the producer id that a transaction's end has assigned because its epochs were
- * exhausted (KIP-890). A deposed coordinator may not know that id. So a rejection counts only if its sender assigned the
- * id, or wrote a marker of that transaction and thus had the record that contains the id.
+ * exhausted (KIP-890). A deposed coordinator may not know that id. So a rejection counts only if its sender assigned
+ * the id, or wrote a marker of that transaction and thus had the record that contains the id.
  */
 final class ProducerIdRotations {
     private static final String UNKNOWN_ID = "INVALID_PRODUCER_ID_MAPPING";

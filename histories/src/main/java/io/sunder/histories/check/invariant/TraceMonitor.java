@@ -53,7 +53,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final FollowerSessions followers = new FollowerSessions(this::onFollowerFetch);
     private final Map<String, Integer> partitionCounts = new HashMap<>();
 
-    /** The monitors of the partitions that faults have deleted, and the number of each recreated topic's incarnation. */
+    /**
+     * The monitors of the partitions that faults have deleted, and the number of each recreated topic's incarnation.
+     */
     private final List<PartitionMonitor> deletedPartitions = new ArrayList<>();
 
     private final Map<String, Integer> incarnations = new HashMap<>();
@@ -84,7 +86,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .toList();
     }
 
-    /** Returns the number of checked fetches of followers, by partition. There are none without a KRaft metadata log. */
+    /**
+     * Returns the number of checked fetches of followers, by partition. There are none without a KRaft metadata log.
+     */
     long followerFetches() {
         return followerFetches;
     }
@@ -176,7 +180,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
 
     /**
      * Ends the checks of a topic. The trace names a deleted topic by its id, but some requests of clients have only the
-     * name. A new topic of that name is therefore checked only if a fault creates it, which closes the old clients first.
+     * name. A new topic of that name is therefore checked only if a fault creates it, which closes the old clients
+     * first.
      */
     private void onDeleted(String topic, long event) {
         List<String> names = partitions.keySet().stream()

@@ -88,7 +88,10 @@ final class TracedPartition {
         }
     }
 
-    /** Returns the offset below which the leader's log has deleted the records so far, so that no replica has to keep them. */
+    /**
+     * Returns the offset below which the leader's log has deleted the records so far, so that no replica has to keep
+     * them.
+     */
     long lineageLogStart() {
         return lineageLogStart;
     }

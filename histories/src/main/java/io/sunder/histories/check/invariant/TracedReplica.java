@@ -125,8 +125,9 @@ final class TracedReplica {
     }
 
     /**
-     * Admits the last response of a leader again, if that leader was elected again since. Before the fix of KAFKA-18991,
-     * a follower then appends the batches, although its log has been shown to end before them in the meantime.
+     * Admits the last response of a leader again, if that leader was elected again since. Before the fix of
+     * KAFKA-18991, a follower then appends the batches, although its log has been shown to end before them in the
+     * meantime.
      */
     void admitLateResponse(int leader, int electedInEpoch) {
         Served served = unconfirmed.get(leader);

@@ -17,8 +17,8 @@ final class Attempts {
     private static final int MIN_ATTEMPTS = 5;
 
     /**
-     * Attempts are prompt if they take at most this fraction of the stall limit on average. The limit is a small multiple
-     * of the client's timeouts, so these attempts did not wait for one.
+     * Attempts are prompt if they take at most this fraction of the stall limit on average. The limit is a small
+     * multiple of the client's timeouts, so these attempts did not wait for one.
      */
     private static final int PROMPT_ATTEMPTS_PER_LIMIT = 100;
 

@@ -1,7 +1,6 @@
 package io.sunder.histories.check.progress;
 
 import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
@@ -156,9 +155,9 @@ final class PartitionActivity {
     }
 
     /**
-     * Sends that time out need {@code peers} whose sends succeed. A slow machine does not cause prompt rejections, so for
-     * them any sign of a working cluster suffices. But if the partition has never accepted a send, its settings may be
-     * what rejects them.
+     * Sends that time out need {@code peers} whose sends succeed. A slow machine does not cause prompt rejections, so
+     * for them any sign of a working cluster suffices. But if the partition has never accepted a send, its settings may
+     * be what rejects them.
      */
     private Optional<StalledService> stall(
             Attempts attempts, Supplier<String> description, Service peers, Service allPartitions) {

@@ -4,9 +4,9 @@ import io.sunder.histories.history.read.Event;
 import java.util.function.IntFunction;
 
 /**
- * Tracks whether a consumer is busy with a backlog. A consumer returns the records that it has fetched from one partition
- * before those of the next, up to {@code max.poll.records} at a time. If it is slower than the producers, a partition
- * can therefore wait for any length of time.
+ * Tracks whether a consumer is busy with a backlog. A consumer returns the records that it has fetched from one
+ * partition before those of the next, up to {@code max.poll.records} at a time. If it is slower than the producers, a
+ * partition can therefore wait for any length of time.
  *
  * <p>A history does not have that setting. A poll counts as busy if no earlier poll of the consumer has returned more
  * records, and it leaves known records behind in a partition that it has read.
@@ -20,7 +20,9 @@ final class PollLoad {
     /** Index of the last poll that had room for further records. */
     private long spareEvent = -1;
 
-    /** Whether the consumer has received a record since its last rebalance. Until then, it may be waiting for a fetch. */
+    /**
+     * Whether the consumer has received a record since its last rebalance. Until then, it may be waiting for a fetch.
+     */
     private boolean fetching;
 
     void rebalanced() {

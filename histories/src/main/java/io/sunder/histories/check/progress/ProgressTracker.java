@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * {@code progress} lists the clients that did not advance while the run waited for them. A run with an outage
  * writes both twice: before and after it heals the outage.
  *
- * <p>Of other partitions, the results for a partition use only the offsets of sends and the size and last offset of polls,
- * which every pass of a multi-pass check has.
+ * <p>Of other partitions, the results for a partition use only the offsets of sends and the size and last offset of
+ * polls, which every pass of a multi-pass check has.
  */
 public final class ProgressTracker implements HistoryVisitor {
     private final PartitionIds partitionIds;
@@ -185,7 +185,8 @@ public final class ProgressTracker implements HistoryVisitor {
 
     private PartitionActivity partition(int id) {
         while (partitions.size() <= id) {
-            partitions.add(new PartitionActivity(period, clients, partitions.size(), partitionIds.name(partitions.size())));
+            partitions.add(
+                    new PartitionActivity(period, clients, partitions.size(), partitionIds.name(partitions.size())));
         }
         return partitions.get(id);
     }
@@ -235,7 +236,10 @@ public final class ProgressTracker implements HistoryVisitor {
         return firstAcknowledgementNanos;
     }
 
-    /** Returns whether a fault ended before any record was acknowledged or read, and was not meant to precede the workload. */
+    /**
+     * Returns whether a fault ended before any record was acknowledged or read, and was not meant to precede the
+     * workload.
+     */
     public boolean endedTooEarly(long faultEndEvent) {
         return faultEndEvent > lastStartFaultEvent && faultEndEvent < firstRecordEvent;
     }

@@ -29,7 +29,10 @@ final class ReadPosition {
     /** The offset after the last record whose delivery was an advance. */
     private long reachedOffset;
 
-    /** The value of {@link #reachedOffset} before the reader went back, and the event that showed that; -1 if it has caught up. */
+    /**
+     * The value of {@link #reachedOffset} before the reader went back, and the event that showed that; -1 if it has
+     * caught up.
+     */
     private long rewoundFromOffset;
 
     private long rewoundEvent = -1;
@@ -65,8 +68,9 @@ final class ReadPosition {
     }
 
     /**
-     * Records that a group starts at its committed offset or at the log start offset. Unlike one that resets to the end of
-     * the log, it must receive the records that are written after its first poll, even if its position is not recorded.
+     * Records that a group starts at its committed offset or at the log start offset. Unlike one that resets to the end
+     * of the log, it must receive the records that are written after its first poll, even if its position is not
+     * recorded.
      */
     void startsWithinLog() {
         known = true;
@@ -110,8 +114,8 @@ final class ReadPosition {
     }
 
     /**
-     * Notes how far a delivery has led, and returns whether that is an advance. A fault can send a reader back, which then
-     * advances through the same records. If it goes back again before it has passed them, it is in a loop.
+     * Notes how far a delivery has led, and returns whether that is an advance. A fault can send a reader back, which
+     * then advances through the same records. If it goes back again before it has passed them, it is in a loop.
      */
     private boolean reaches(long next, long event) {
         if (next <= reachedOffset) {

@@ -1,7 +1,6 @@
 package io.sunder.histories.check.progress;
 
 import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.OperationKind;

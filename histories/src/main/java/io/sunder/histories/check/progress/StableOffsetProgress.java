@@ -30,7 +30,8 @@ public final class StableOffsetProgress {
 
     /**
      * A transaction that was open in its partition both before and after its coordinator reported that it will write
-     * no marker there. A coordinator completes a transaction only after the markers are written, so this needs no clock.
+     * no marker there. A coordinator completes a transaction only after the markers are written, so this needs no
+     * clock.
      *
      * @param firstEvent index of the response that includes the coordinator's state
      * @param secondEvent index of the later response

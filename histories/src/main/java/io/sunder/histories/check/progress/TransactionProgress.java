@@ -1,7 +1,6 @@
 package io.sunder.histories.check.progress;
 
 import io.sunder.histories.history.ClientNames;
-
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;

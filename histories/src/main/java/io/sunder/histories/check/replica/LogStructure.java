@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks the batches of dumped replicas against the rules of a Kafka log: offsets rise without gaps, the batches of each
- * producer follow {@link ProducerRules its rules}, and all replicas end at the same offset. What several replicas have
- * in common is reported once.
+ * Checks the batches of dumped replicas against the rules of a Kafka log: offsets rise without gaps, the batches of
+ * each producer follow {@link ProducerRules its rules}, and all replicas end at the same offset. What several replicas
+ * have in common is reported once.
  */
 public final class LogStructure {
     private static final Set<AnomalyKind> COUNTED_BY_RECORD =

@@ -108,7 +108,9 @@ final class ProducerRules {
                     .filter(text -> !mayHaveExpired(last.get(batch.producerId()), appendedByMs))
                     .or(() -> mayBeForgotten ? Optional.empty() : sequenceProblem(next))
                     .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));
-            if (!lastData.containsKey(batch.producerId()) && hasSequence(batch) && batch.sequence() > next.missingOffsets) {
+            if (!lastData.containsKey(batch.producerId())
+                    && hasSequence(batch)
+                    && batch.sequence() > next.missingOffsets) {
                 firstSequencesMissing(batch);
             }
             last.put(batch.producerId(), next);
@@ -144,7 +146,9 @@ final class ProducerRules {
         add(AnomalyKind.DUPLICATE, ruling, copy, text);
     }
 
-    /** A leader accepts any sequence number from a producer that it does not know (KIP-360), so it hides such a loss. */
+    /**
+     * A leader accepts any sequence number from a producer that it does not know (KIP-360), so it hides such a loss.
+     */
     private void firstSequencesMissing(LogBatch batch) {
         String text = "producer id " + batch.producerId() + " starts with sequence number " + batch.sequence()
                 + " at offset " + batch.firstOffset() + ", and the earlier offsets do not have its first records";

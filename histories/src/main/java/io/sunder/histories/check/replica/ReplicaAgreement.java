@@ -27,9 +27,9 @@ import java.util.Set;
 
 /**
  * Detects {@code replica-divergence}, where two replicas differ at an offset below both high watermarks, or a replica
- * differs from what clients saw committed; and {@code epoch-fork}, where two replicas report different start offsets for
- * one leader epoch. Replicas are compared with each other only in reads that started after the last heal. Replicas that
- * all agree form a group, and each further group produces one finding.
+ * differs from what clients saw committed; and {@code epoch-fork}, where two replicas report different start offsets
+ * for one leader epoch. Replicas are compared with each other only in reads that started after the last heal. Replicas
+ * that all agree form a group, and each further group produces one finding.
  */
 public final class ReplicaAgreement {
     private final PartitionCheck partition;
@@ -110,7 +110,9 @@ public final class ReplicaAgreement {
                 .or(() -> otherWrite(a, b));
     }
 
-    /** Equal records are still different writes if different leaders appended them, or different producers sent them. */
+    /**
+     * Equal records are still different writes if different leaders appended them, or different producers sent them.
+     */
     private Optional<Difference> otherWrite(ObservedLog a, ObservedLog b) {
         Map<Long, LogBatch> batches = new HashMap<>();
         a.batches().forEach(batch -> batches.putIfAbsent(batch.firstOffset(), batch));
@@ -260,7 +262,10 @@ public final class ReplicaAgreement {
         return partition.replicaLosses().ofOutdatedReplica(log.replica(), offset, log.invoked(), detectedEvent);
     }
 
-    /** Reports the first committed record of the clients that a replica lacks below its high watermark, if that is forbidden. */
+    /**
+     * Reports the first committed record of the clients that a replica lacks below its high watermark, if that is
+     * forbidden.
+     */
     private void compareWithClients(ObservedLog log) {
         boolean truncated = partition.index().replicas().lostRecords().stream()
                 .anyMatch(lost -> lost.replica() == log.replica()

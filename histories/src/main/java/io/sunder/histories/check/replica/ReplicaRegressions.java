@@ -32,7 +32,8 @@ public final class ReplicaRegressions {
 
     /**
      * Detects {@code high-watermark-regression}. A restarted node starts from its last checkpoint, so that is not a
-     * finding. A follower adopts its leader's high watermark, and a new leader's may lag briefly, so a regression after a leader change is only a note.
+     * finding. A follower adopts its leader's high watermark, and a new leader's may lag briefly, so a regression after
+     * a leader change is only a note.
      */
     public static void highWatermarks(PartitionCheck partition, Report report) {
         PartitionFindings found = new PartitionFindings(partition, report);
@@ -146,7 +147,9 @@ public final class ReplicaRegressions {
         return first;
     }
 
-    /** Rules on the first record that compaction does not explain. A truncation that removed it also removed the others. */
+    /**
+     * Rules on the first record that compaction does not explain. A truncation that removed it also removed the others.
+     */
     static Ruling ruling(PartitionCheck partition, LostRecords lost) {
         int first = firstUncompacted(partition, lost);
         if (first == lost.count()) {

@@ -73,7 +73,10 @@ public final class Cleanup {
         return deletes && !inFinalGaps(row, Event.UNKNOWN_OFFSET, read).isForbidden();
     }
 
-    /** Returns whether compaction or retention explains that the final read lacks a record, and no request has deleted it. */
+    /**
+     * Returns whether compaction or retention explains that the final read lacks a record, and no request has deleted
+     * it.
+     */
     public boolean isByPolicy(int row, PartitionFinalRead read) {
         return requested
                         .ofOffset(records.offset(row), records.invoked(row), EventIndex.NEVER)
@@ -81,7 +84,9 @@ public final class Cleanup {
                 && !inFinalRead(row, read).isForbidden();
     }
 
-    /** Returns whether a topic deletes records, but each replica that may have lacked a record still had it afterwards. */
+    /**
+     * Returns whether a topic deletes records, but each replica that may have lacked a record still had it afterwards.
+     */
     public boolean wasKept(int row, Absence absence) {
         return deletes
                 && kept.ruling(
@@ -162,7 +167,10 @@ public final class Cleanup {
         }
     }
 
-    /** Rules on a record at the lowest offset that it can have in a window: what may remove a higher one may remove that. */
+    /**
+     * Rules on a record at the lowest offset that it can have in a window: what may remove a higher one may remove
+     * that.
+     */
     private Ruling within(int row, long knownOffset, Window window, Absence absence) {
         long offset = knownOffset == Event.UNKNOWN_OFFSET ? freeOffsets().firstFrom(window.from()) : knownOffset;
         if (offset >= window.to()) {

@@ -36,7 +36,9 @@ public final class CommittedOffsets {
         return InternalTopic.consumerOffsets(partition).loss(writtenEvent, committedEvent, detectedEvent);
     }
 
-    /** Rules on a group that has no committed offset any more. The coordinator expires the offsets of an empty group. */
+    /**
+     * Rules on a group that has no committed offset any more. The coordinator expires the offsets of an empty group.
+     */
     public Ruling expiry(long committedEvent, long detectedEvent) {
         long retentionMs = partition.contract().lifetimes().committedOffsetMs();
         return Ruling.permittedIf(

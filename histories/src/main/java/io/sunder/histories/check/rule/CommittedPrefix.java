@@ -143,7 +143,9 @@ public final class CommittedPrefix {
         return committedSurvivors.highestBefore(beforeEvent);
     }
 
-    /** Returns the end of the records that were acknowledged or read before an event and survived until the final read. */
+    /**
+     * Returns the end of the records that were acknowledged or read before an event and survived until the final read.
+     */
     long writtenSurvivingEndOffset(long beforeEvent) {
         if (writtenSurvivors == null) {
             writtenSurvivors = survivors(row -> records.ackedWithOffset(row) && !partition.wasRewritten(row)

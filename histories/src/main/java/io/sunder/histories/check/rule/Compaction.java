@@ -85,7 +85,9 @@ final class Compaction {
         return byLag.isStricterThan(removal) ? byLag : removal;
     }
 
-    /** Rules on the removal by compaction of any other record that was seen at a record's offset, or may have had it. */
+    /**
+     * Rules on the removal by compaction of any other record that was seen at a record's offset, or may have had it.
+     */
     Ruling ofAnotherAtOffset(int row, long detectedEvent) {
         return Ruling.anyOf(IntStream.range(0, records.size())
                 .filter(other -> other != row && !records.failed(other) && records.invoked(other) < detectedEvent)
@@ -110,7 +112,9 @@ final class Compaction {
                 : Ruling.FORBIDDEN;
     }
 
-    /** A tombstone expires only after the older values of its key are gone. Returns whether a poll still returned one. */
+    /**
+     * A tombstone expires only after the older values of its key are gone. Returns whether a poll still returned one.
+     */
     private boolean hasOlderValue(int tombstone, long offset, long pollEvent) {
         long key = recordKeys.applyAsLong(tombstone);
         if (valuesByPoll == null) {

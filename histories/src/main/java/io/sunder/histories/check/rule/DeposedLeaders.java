@@ -64,9 +64,9 @@ final class DeposedLeaders {
 
     /**
      * Rules on an end offset that excludes a committed record. A leader's high watermark covers all that it committed
-     * itself and, by KIP-207, all that its predecessors did. So the response must come from a deposed leader, and a later
-     * leader must have committed the record without it: had it been in the ISR, it would have fetched the record and
-     * known.
+     * itself and, by KIP-207, all that its predecessors did. So the response must come from a deposed leader, and a
+     * later leader must have committed the record without it: had it been in the ISR, it would have fetched the record
+     * and known.
      *
      * @param committedEvent index of the first event that shows the record committed
      * @param writtenAfterEvent index of an event that preceded the write of the last record that the response includes.

@@ -91,8 +91,9 @@ public final class EndOffsetBounds {
     }
 
     /**
-     * Rules on one process that received a smaller end offset than before. A consumer sends the latest leader epoch that it
-     * knows (KIP-320), so it does not return to a deposed leader, unless the responses show that it did not fence them.
+     * Rules on one process that received a smaller end offset than before. A consumer sends the latest leader epoch
+     * that it knows (KIP-320), so it does not return to a deposed leader, unless the responses show that it did not
+     * fence them.
      */
     public Ruling regression(EndOffsets.Regression regression) {
         EndOffsets.Response previous = regression.previous();
@@ -109,8 +110,8 @@ public final class EndOffsetBounds {
     }
 
     /**
-     * Rules on a last stable offset that was higher before. It is never below the log start offset, even if a transaction
-     * is open there, and a new leader may have deleted less than its predecessor.
+     * Rules on a last stable offset that was higher before. It is never below the log start offset, even if a
+     * transaction is open there, and a new leader may have deleted less than its predecessor.
      */
     private Ruling ofLowerLogStart(Commitment higher, EndOffsets.Response response) {
         long writtenAfterEvent = losses.writtenAfter(higher.endOffset());
@@ -141,7 +142,10 @@ public final class EndOffsetBounds {
         return seenEvent == Records.NONE || seenEvent >= logEndedEvent.getAsLong();
     }
 
-    /** Returns the latest event after which the leader that served a final read had nothing more, or {@link EventIndex#NONE}. */
+    /**
+     * Returns the latest event after which the leader that served a final read had nothing more, or
+     * {@link EventIndex#NONE}.
+     */
     private long lastEndedAt(PartitionFinalRead read) {
         PartitionTimeline timeline = partition.timeline();
         Optional<Election> last = timeline.elections().stream().reduce((earlier, later) -> later);

@@ -67,7 +67,9 @@ final class FreeOffsets {
         return acknowledged && truncations.all().isEmpty() ? records.firstSeen(row) : partition.committedEvent(row);
     }
 
-    /** Returns the offsets that fit the order of a record's send. Without idempotence, a delayed attempt may come later. */
+    /**
+     * Returns the offsets that fit the order of a record's send. Without idempotence, a delayed attempt may come later.
+     */
     Window window(int row) {
         Map.Entry<Long, Long> before = highestWritten.lowerEntry(records.invoked(row));
         Map.Entry<Long, Long> after =
@@ -84,8 +86,8 @@ final class FreeOffsets {
     }
 
     /**
-     * Gives each of some acknowledged records an offset of its own below an end offset, and returns those that get none.
-     * The window that ends first chooses first, which places as many records as possible.
+     * Gives each of some acknowledged records an offset of its own below an end offset, and returns those that get
+     * none. The window that ends first chooses first, which places as many records as possible.
      */
     BitSet surplus(IntPredicate selected, long endOffset) {
         OffsetRanges assigned = new OffsetRanges();

@@ -157,7 +157,9 @@ final class KeptRecords {
         return false;
     }
 
-    /** Returns an event by which a consumer received a record that contradicts the claim, or {@link EventIndex#NEVER}. */
+    /**
+     * Returns an event by which a consumer received a record that contradicts the claim, or {@link EventIndex#NEVER}.
+     */
     private long receivedBy(ReaderSpan span, Claim claim) {
         if (claim.offset < span.firstOffset()) {
             return EventIndex.NEVER;
@@ -189,9 +191,9 @@ final class KeptRecords {
     }
 
     /**
-     * Returns whether a replica may have got an offset back by an event: it lost, truncated or copied its log, and fetched
-     * the offset again. A restart may also lower the log start offset, which Kafka checkpoints only periodically
-     * ({@code log.flush.start.offset.checkpoint.interval.ms}).
+     * Returns whether a replica may have got an offset back by an event: it lost, truncated or copied its log, and
+     * fetched the offset again. A restart may also lower the log start offset, which Kafka checkpoints only
+     * periodically ({@code log.flush.start.offset.checkpoint.interval.ms}).
      */
     private boolean mayHaveRegained(int node, Claim claim, long event) {
         return timeline.mayHaveLostLog(node, claim.fromEvent, event)

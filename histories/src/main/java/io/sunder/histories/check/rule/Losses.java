@@ -86,7 +86,9 @@ public final class Losses {
                 : ofRecord(row, detectedEvent).or(() -> ofRecord(other, detectedEvent));
     }
 
-    /** Rules on the removal of the acknowledged copy of a record, if it was uncommitted and another copy replaced it. */
+    /**
+     * Rules on the removal of the acknowledged copy of a record, if it was uncommitted and another copy replaced it.
+     */
     public Ruling ofRewrittenRecord(int row, long detectedEvent) {
         if (records.inTransaction(row)
                 || partition.committedEvent(row) <= detectedEvent
@@ -158,8 +160,8 @@ public final class Losses {
     }
 
     /**
-     * Returns whether the log that answered a request may have had something else at a record's offset: a lossy election
-     * had removed the record, or discarded that log before the record was committed.
+     * Returns whether the log that answered a request may have had something else at a record's offset: a lossy
+     * election had removed the record, or discarded that log before the record was committed.
      */
     boolean mayBeOfAnotherLog(int row, long requestEvent, long responseEvent) {
         return truncations.lossy().stream()
@@ -202,7 +204,10 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(closedEvent)));
     }
 
-    /** Rules on an aborted record that became visible. That takes the loss of its marker, and a later commit in the partition. */
+    /**
+     * Rules on an aborted record that became visible. That takes the loss of its marker, and a later commit in the
+     * partition.
+     */
     public Ruling ofAbortMarker(int row, long readEvent) {
         Ruling loss = ofMarker(row, readEvent);
         return loss.isForbidden()
@@ -248,14 +253,17 @@ public final class Losses {
                 .map(truncation -> truncation.removalOf(committedEvent)));
     }
 
-    /** Returns whether any event shows that an acknowledged record was committed, given that it is missing at an event. */
+    /**
+     * Returns whether any event shows that an acknowledged record was committed, given that it is missing at an event.
+     */
     public boolean wasCommitted(int row, long detectedEvent) {
         return committedEvent(row, EventIndex.NONE) < detectedEvent;
     }
 
     /**
-     * Returns the first event that shows a record committed, or {@link EventIndex#NEVER}. Evidence for its offset counts
-     * if it can only refer to this record: it precedes the election, or the send of the record that took the offset.
+     * Returns the first event that shows a record committed, or {@link EventIndex#NEVER}. Evidence for its offset
+     * counts if it can only refer to this record: it precedes the election, or the send of the record that took the
+     * offset.
      */
     private long committedEvent(int row, long electionEvent) {
         long ownEvent = partition.committedEvent(row);
@@ -295,7 +303,9 @@ public final class Losses {
                 .orElse(EventIndex.NONE);
     }
 
-    /** Returns an event that preceded the write of the offset before an end offset, if all logs agree on that offset. */
+    /**
+     * Returns an event that preceded the write of the offset before an end offset, if all logs agree on that offset.
+     */
     long writtenAfter(long endOffset) {
         return truncations.lossy().isEmpty()
                 ? records.rowsAt(endOffset - 1)

@@ -183,14 +183,19 @@ public final class LossyElections {
                         clause + election.describe() + ", and the history does not show the ISR at that moment");
     }
 
-    /** Returns the faults that requested an unclean election. They justify nothing if the history claims that there is none. */
+    /**
+     * Returns the faults that requested an unclean election. They justify nothing if the history claims that there is
+     * none.
+     */
     private Stream<RecordedFault> requests() {
         boolean claimed = history.claim().forbidsUncleanElections();
         return nodes.faults().stream()
                 .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }
 
-    /** A request is not a setting: after its fault has ended, it accounts only for the first election since it began. */
+    /**
+     * A request is not a setting: after its fault has ended, it accounts only for the first election since it began.
+     */
     private boolean isResultOf(RecordedFault request, Election election) {
         return request.beginIndex() < election.observedEvent()
                 && (election.observedEvent() < request.endEventOrNever()
@@ -320,7 +325,9 @@ public final class LossyElections {
         return lostData(election.to(), election).filter(fault -> !powerFailures.keptAllAppends(election));
     }
 
-    /** Returns the last fault that removed data from a node, unless the node had recovered from it before the election. */
+    /**
+     * Returns the last fault that removed data from a node, unless the node had recovered from it before the election.
+     */
     private Optional<RecordedFault> lostData(int node, Election election) {
         return nodes.faultsOn(node, Effect.DATA_LOSS, Effect.CORRUPTION, Effect.CRASH).stream()
                 .filter(fault -> fault.beginIndex() < election.observedEvent())
@@ -342,8 +349,8 @@ public final class LossyElections {
     }
 
     /**
-     * A broker may restart with a corrupt segment unnoticed, and cut it off only in the log recovery after a later crash
-     * ({@code LogSegment.recover}). A successful read of the replica rules that out.
+     * A broker may restart with a corrupt segment unnoticed, and cut it off only in the log recovery after a later
+     * crash ({@code LogSegment.recover}). A successful read of the replica rules that out.
      */
     private static boolean mayStillBeCorrupt(HistoryIndex history, String partition, int node, RecordedFault crash) {
         return history.cluster().nodes().faultsOn(node, Effect.CORRUPTION).stream()
@@ -378,7 +385,10 @@ public final class LossyElections {
                                 && !mayNeverHaveLed(earlier, election));
     }
 
-    /** The controller can elect a dead broker until its session expires. The partition then goes offline until it returns. */
+    /**
+     * The controller can elect a dead broker until its session expires. The partition then goes offline until it
+     * returns.
+     */
     private boolean mayNeverHaveLed(Election earlier, Election election) {
         long offlineEvent = timeline.phases().stream()
                 .filter(phase -> phase.observedEvent() > earlier.observedEvent()

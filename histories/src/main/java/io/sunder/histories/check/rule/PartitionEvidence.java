@@ -66,8 +66,8 @@ public record PartitionEvidence(
     }
 
     /**
-     * Returns the index of the first event that shows this very record committed: its first read, or its acknowledgement
-     * with acks=all. Returns {@link EventIndex#NEVER} if there is none.
+     * Returns the index of the first event that shows this very record committed: its first read, or its
+     * acknowledgement with acks=all. Returns {@link EventIndex#NEVER} if there is none.
      */
     public long committedEvent(int row) {
         Records records = records();
@@ -120,8 +120,9 @@ public record PartitionEvidence(
     }
 
     /**
-     * Returns whether the final read returned another copy of a record than the one acknowledged with acks=1: its leader
-     * epoch began after the acknowledgement. A delayed earlier attempt of a send can take the offset of a truncated copy.
+     * Returns whether the final read returned another copy of a record than the one acknowledged with acks=1: its
+     * leader epoch began after the acknowledgement. A delayed earlier attempt of a send can take the offset of a
+     * truncated copy.
      */
     boolean wasRewritten(int row) {
         Records records = records();
@@ -135,8 +136,9 @@ public record PartitionEvidence(
     }
 
     /**
-     * Returns the first event that shows the surviving copy of a record, if an earlier copy was read at the same offset.
-     * A retry can write a truncated record there again, in a later leader epoch. Otherwise returns {@link EventIndex#NONE}.
+     * Returns the first event that shows the surviving copy of a record, if an earlier copy was read at the same
+     * offset. A retry can write a truncated record there again, in a later leader epoch. Otherwise returns
+     * {@link EventIndex#NONE}.
      */
     long rewrittenEvent(int row) {
         Records records = records();
@@ -150,7 +152,10 @@ public record PartitionEvidence(
                 : records.lastRead(row);
     }
 
-    /** The index does not say who read a record first, so all readers that may have done so must have been in an earlier epoch. */
+    /**
+     * The index does not say who read a record first, so all readers that may have done so must have been in an earlier
+     * epoch.
+     */
     private boolean wasFirstReadInEarlierEpoch(int row) {
         long offset = records().offset(row);
         long event = records().firstRead(row);
@@ -179,7 +184,10 @@ public record PartitionEvidence(
                                 || records.lastRead(row) == records.lastRead(other)));
     }
 
-    /** Returns whether a record can be at an offset at which no client saw it: it has no known one, or a retry copied it. */
+    /**
+     * Returns whether a record can be at an offset at which no client saw it: it has no known one, or a retry copied
+     * it.
+     */
     boolean mayBeUnseen(int row) {
         return records().offset(row) == Event.UNKNOWN_OFFSET || mayBeRepeated(row);
     }

@@ -97,8 +97,8 @@ public final class Positions {
 
     /**
      * Rules on a record that a reader skipped. The next record takes the offset of a truncated one (KIP-101), so a
-     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since compacted, or the
-     * reader must have lost its position.
+     * truncation leaves no hole in a log. The gap must have been filled with something invisible or since compacted, or
+     * the reader must have lost its position.
      */
     public Ruling ofSkippedRecord(int row, int gap, Cleanup cleanup) {
         Gaps gaps = partition.index().gaps();
@@ -165,7 +165,10 @@ public final class Positions {
                         .anyMatch(row -> partition.survived(row) && records.invoked(row) > truncation.latestEvent());
     }
 
-    /** Returns whether a record cannot be in the log that a truncation began. A follower may serve the old one for longer. */
+    /**
+     * Returns whether a record cannot be in the log that a truncation began. A follower may serve the old one for
+     * longer.
+     */
     private boolean isOfOldLog(int row, Truncation truncation) {
         if (row == Records.NONE || partition.contract().followerReads()) {
             return false;

@@ -76,7 +76,10 @@ final class PowerFailures {
                         .orElse(EventIndex.NONE);
     }
 
-    /** Returns an offset below which an elected replica has kept its log, or 0. No earlier election may have cut that log. */
+    /**
+     * Returns an offset below which an elected replica has kept its log, or 0. No earlier election may have cut that
+     * log.
+     */
     long durableEndOffset(Election election) {
         return mayFlush(election)
                 ? evidence.map(partition -> lastFlush(partition, election, appended(partition, election)).endOffset)

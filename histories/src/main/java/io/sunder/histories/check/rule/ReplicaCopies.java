@@ -42,7 +42,9 @@ public final class ReplicaCopies {
                 .toList();
     }
 
-    /** Returns how many further replicas may have been in the ISR at that event, although none was ever observed there. */
+    /**
+     * Returns how many further replicas may have been in the ISR at that event, although none was ever observed there.
+     */
     public int unobservedHolders(int row, long committedEvent) {
         boolean known = timeline.isComplete()
                 || exactPhases(partition.records().invoked(row), committedEvent)
@@ -108,8 +110,8 @@ public final class ReplicaCopies {
     }
 
     /**
-     * Returns the phase, if any, whose ISR the leader certainly used between two events. A leader learns of a smaller ISR
-     * after the controller, and of a larger one before its own metadata, so only an exact history shows that.
+     * Returns the phase, if any, whose ISR the leader certainly used between two events. A leader learns of a smaller
+     * ISR after the controller, and of a larger one before its own metadata, so only an exact history shows that.
      */
     private Stream<Phase> exactPhases(long sentEvent, long committedEvent) {
         return timeline.phases().stream()

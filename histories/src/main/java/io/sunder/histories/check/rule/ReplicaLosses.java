@@ -29,8 +29,8 @@ public final class ReplicaLosses {
 
     /**
      * Rules on a replica that lacks committed data after its own election, but may not have learned of that yet. The
-     * controller puts it into the ISR at once, while it goes on fetching from the previous leader. So the data may still
-     * reach it, and survive the election.
+     * controller puts it into the ISR at once, while it goes on fetching from the previous leader. So the data may
+     * still reach it, and survive the election.
      *
      * @param committedEvent index of the first event that shows the data committed
      * @param requestEvent index of the request for the replica's log end offset
@@ -44,8 +44,8 @@ public final class ReplicaLosses {
     }
 
     /**
-     * Rules on a replica whose committed data differs from the current log at an offset. It may keep what a lossy election
-     * removed, but only until it is in the ISR again (KIP-279).
+     * Rules on a replica whose committed data differs from the current log at an offset. It may keep what a lossy
+     * election removed, but only until it is in the ISR again (KIP-279).
      *
      * @param requestEvent index of the request that returned the replica's data
      * @param detectedEvent index of the event that shows the difference
@@ -61,8 +61,8 @@ public final class ReplicaLosses {
     }
 
     /**
-     * Rules on a follower whose high watermark fell. A follower adopts the high watermark of its leader, and that of a new
-     * leader may lag behind its predecessor's. The higher value must then be the predecessor's.
+     * Rules on a follower whose high watermark fell. A follower adopts the high watermark of its leader, and that of a
+     * new leader may lag behind its predecessor's. The higher value must then be the predecessor's.
      */
     public Ruling ofLaggingHighWatermark(
             int replica, long previousHighWatermark, long previousEvent, long detectedEvent) {

@@ -13,7 +13,10 @@ final class RequestedDeletions {
         this.partition = partition;
     }
 
-    /** Rules on the deletion of an offset by an event. A completed request does not cover what is sent to its offsets after a truncation. */
+    /**
+     * Rules on the deletion of an offset by an event. A completed request does not cover what is sent to its offsets
+     * after a truncation.
+     */
     Ruling ofOffset(long offset, long sendEvent, long deadlineEvent) {
         long before =
                 partition.history().faults().deletedBefore(partition.index().name(), sendEvent, deadlineEvent);

@@ -37,8 +37,9 @@ public final class Retries {
     }
 
     /**
-     * Rules on a value that was written twice. Idempotence no longer holds once a producer gives up on a record (Javadoc of
-     * {@code KafkaProducer}): it bumps its epoch, and resends the later in-flight records as new ones (KAFKA-14034).
+     * Rules on a value that was written twice. Idempotence no longer holds once a producer gives up on a record
+     * (Javadoc of {@code KafkaProducer}): it bumps its epoch, and resends the later in-flight records as new ones
+     * (KAFKA-14034).
      *
      * @param row the value's original row
      * @param detectedEvent index of the event that reveals the second copy
@@ -88,7 +89,9 @@ public final class Retries {
                 .findFirst();
     }
 
-    /** Returns the rows of the sends that completed with an error, by producer. Computed lazily: duplicates are rare. */
+    /**
+     * Returns the rows of the sends that completed with an error, by producer. Computed lazily: duplicates are rare.
+     */
     private Map<Long, NavigableSet<Integer>> abandonedSends() {
         if (abandonedSends == null) {
             abandonedSends = new HashMap<>();

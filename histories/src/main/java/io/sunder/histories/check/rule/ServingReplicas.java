@@ -24,7 +24,8 @@ final class ServingReplicas {
     /**
      * The events between which a node may have served consumers.
      *
-     * @param lastWriteEvent the node committed nothing that was sent after this event, because its successor was in office
+     * @param lastWriteEvent the node committed nothing that was sent after this event, because its successor was in
+     *     office
      * @param observed false if it takes an election that the history neither shows nor rules out
      */
     record Term(int node, long fromEvent, long untilEvent, long lastWriteEvent, boolean observed) {}
@@ -43,7 +44,8 @@ final class ServingReplicas {
     /**
      * Returns the terms that overlap an interval of events. The list always has an observed one.
      *
-     * @param sendEvent index of an event that preceded a write that the node must have committed, or {@link EventIndex#NONE}
+     * @param sendEvent index of an event that preceded a write that the node must have committed, or
+     *     {@link EventIndex#NONE}
      */
     List<Term> between(long fromEvent, long toEvent, long sendEvent) {
         if (terms == null) {

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.rule;
 
-
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -130,7 +129,10 @@ final class StableOffsets {
         return sent > 0 && end(candidate) > sentBefore(endOffset, inLog) ? clause(candidate) : Ruling.FORBIDDEN;
     }
 
-    /** Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing after it. */
+    /**
+     * Returns the invocation index of the last record below an offset. A transaction that ended earlier wrote nothing
+     * after it.
+     */
     private long sentBefore(long endOffset, IntPredicate inLog) {
         return records.rowsBelow(endOffset)
                 .intStream()

@@ -116,7 +116,9 @@ final class Truncations {
                         .orElse(EventIndex.NONE);
     }
 
-    /** Returns the truncations that a later leader may have escaped, so that it kept the uncommitted tail of its log. */
+    /**
+     * Returns the truncations that a later leader may have escaped, so that it kept the uncommitted tail of its log.
+     */
     Stream<Truncation> escaped() {
         int count = all().size();
         return IntStream.range(0, count)

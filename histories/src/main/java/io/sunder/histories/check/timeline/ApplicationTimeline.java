@@ -116,7 +116,9 @@ public final class ApplicationTimeline {
                 instance, starts.size(), starts.stream().findFirst().flatMap(InstanceChanged::program));
     }
 
-    /** Returns the pauses and the end of an incarnation. The shutdown after the application's work is not among them. */
+    /**
+     * Returns the pauses and the end of an incarnation. The shutdown after the application's work is not among them.
+     */
     public List<Recorded<InstanceChanged>> interruptions(Incarnation incarnation) {
         long workEnded = catchUp.map(Recorded::event).orElse(EventIndex.NEVER);
         List<Recorded<InstanceChanged>> found = new ArrayList<>();

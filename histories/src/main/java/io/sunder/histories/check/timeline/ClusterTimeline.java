@@ -212,7 +212,10 @@ public final class ClusterTimeline {
                 .toList();
     }
 
-    /** Returns the partitions that were deleted or have a forked epoch. They must be checked even if no client used them. */
+    /**
+     * Returns the partitions that were deleted or have a forked epoch. They must be checked even if no client used
+     * them.
+     */
     public List<String> anomalousPartitions() {
         return observed.entrySet().stream()
                 .filter(entry -> !entry.getValue().forks().isEmpty()

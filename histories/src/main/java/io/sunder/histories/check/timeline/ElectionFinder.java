@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the elections of a partition: those in its phases, and those that faults imply although no phase shows them. */
+/**
+ * Finds the elections of a partition: those in its phases, and those that faults imply although no phase shows them.
+ */
 final class ElectionFinder {
     /** The effects on a node that can end its leadership. */
     private static final List<Effect> DEPOSING =
@@ -100,7 +102,9 @@ final class ElectionFinder {
                 afterMissed.isPresent()));
     }
 
-    /** Returns the return of a leader from a disk fault, if no observed election can have taken place during the fault. */
+    /**
+     * Returns the return of a leader from a disk fault, if no observed election can have taken place during the fault.
+     */
     private static Optional<Election> leaderRestart(RecordedFault fault, List<Phase> phases, List<Election> elections) {
         long endEvent = fault.endEventOrNever();
         boolean elected = elections.stream()

@@ -19,7 +19,9 @@ public final class EventTimes {
     private final LongArrayList indexes = new LongArrayList();
     private final LongArrayList times = new LongArrayList();
 
-    /** Each millisecond in which an event happened, and its first event, so that texts have the times of the history. */
+    /**
+     * Each millisecond in which an event happened, and its first event, so that texts have the times of the history.
+     */
     private final LongArrayList milliseconds = new LongArrayList();
 
     private final LongArrayList firstOfMillisecond = new LongArrayList();

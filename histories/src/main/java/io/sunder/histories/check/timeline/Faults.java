@@ -242,15 +242,18 @@ public final class Faults {
     }
 
     /**
-     * Returns whether a client may have been disconnected from its group coordinator, or paused, since an event. A group
-     * evicts such members and revokes their partitions. Even a sole member then resumes from the committed offsets.
+     * Returns whether a client may have been disconnected from its group coordinator, or paused, since an event. A
+     * group evicts such members and revokes their partitions. Even a sole member then resumes from the committed
+     * offsets.
      */
     public boolean clientsDisruptedSince(long event) {
         return Math.max(lastDisruptionEvent, notes.lastPauseEvent()) > event
                 || active.values().stream().anyMatch(this::disruptsClients);
     }
 
-    /** Adds the nodes of an observed state of the offsets topic. Until the first call, any node may be a coordinator. */
+    /**
+     * Adds the nodes of an observed state of the offsets topic. Until the first call, any node may be a coordinator.
+     */
     void addPossibleCoordinators(ObservedState state) {
         possibleCoordinators.addAll(state.isr());
         if (state.hasLeader()) {
@@ -266,12 +269,17 @@ public final class Faults {
         return stopsCoordinator || fault.effects().partitionsClients();
     }
 
-    /** Returns the highest offset below which faults that began before an event may have deleted a partition's records, or 0. */
+    /**
+     * Returns the highest offset below which faults that began before an event may have deleted a partition's records,
+     * or 0.
+     */
     public long deletedBefore(String partition, long event) {
         return deletedBefore(partition, EventIndex.NONE, event);
     }
 
-    /** Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect before {@code sinceEvent}. */
+    /**
+     * Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect before {@code sinceEvent}.
+     */
     public long deletedBefore(String partition, long sinceEvent, long event) {
         long offset = 0;
         for (Collection<RecordedFault> faults : List.of(ended, active.values())) {

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** When each node was not running, and when it lost data, according to the fault effects and the node's incarnations. */
+/**
+ * When each node was not running, and when it lost data, according to the fault effects and the node's incarnations.
+ */
 public final class NodeTimeline {
     /** Why a node did not run. */
     private enum Cause {

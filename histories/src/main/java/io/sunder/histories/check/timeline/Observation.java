@@ -21,7 +21,9 @@ record Observation(
         long timeNanos,
         long asOfEvent,
         boolean afterGap) {
-    /** Returns the brokers that had the state. A report that names none describes the cluster as its leader knows it. */
+    /**
+     * Returns the brokers that had the state. A report that names none describes the cluster as its leader knows it.
+     */
     List<Integer> knownTo() {
         return reporters.orElse(List.of(state.leader()));
     }

@@ -20,7 +20,9 @@ final class ObservedPartition {
     private long deletedEvent = EventIndex.NONE;
     private long lastEvent = EventIndex.NONE;
 
-    /** Adds a report. In an exact history, a fault between two equal reports of the brokers matters, so both are kept. */
+    /**
+     * Adds a report. In an exact history, a fault between two equal reports of the brokers matters, so both are kept.
+     */
     void add(Observation observation, boolean ofController, Precision precision) {
         if (!observation.topicId().isEmpty() && !observation.topicId().equals(topicId)) {
             if (!topicId.isEmpty()) {

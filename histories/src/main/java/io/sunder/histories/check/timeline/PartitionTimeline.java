@@ -123,7 +123,9 @@ public final class PartitionTimeline {
                 || mayHaveBeenReassigned(fromEvent, toEvent);
     }
 
-    /** Returns whether a fault may have added or removed replicas between two events. A removed replica deletes its log. */
+    /**
+     * Returns whether a fault may have added or removed replicas between two events. A removed replica deletes its log.
+     */
     public boolean mayHaveBeenReassigned(long fromEvent, long toEvent) {
         return nodes.faults().stream()
                 .anyMatch(fault -> fault.effects().on(name, Effect.REASSIGNMENT) && fault.overlaps(fromEvent, toEvent));
@@ -200,13 +202,17 @@ public final class PartitionTimeline {
         return affects(effects, replicas);
     }
 
-    /** Returns whether a fault affects this partition, one of the nodes, or a link between one of them and a replica. */
+    /**
+     * Returns whether a fault affects this partition, one of the nodes, or a link between one of them and a replica.
+     */
     public boolean affects(FaultEffects effects, Set<Integer> affected) {
         return Stream.of(Effect.values()).anyMatch(effect -> effects.on(name, effect))
                 || affected.stream().anyMatch(node -> effects.on(node, Effect.values()) || cutsOff(effects, node));
     }
 
-    /** Returns whether a node may have left the ISR and rejoined it between a phase's first report and the one before. */
+    /**
+     * Returns whether a node may have left the ISR and rejoined it between a phase's first report and the one before.
+     */
     private boolean mayHaveRejoinedIn(Phase phase, int node) {
         Set<Integer> ends = Set.copyOf(List.of(node, phase.state().leader()));
         return phase.healed().stream().anyMatch(effects -> affects(effects, ends));
@@ -216,7 +222,10 @@ public final class PartitionTimeline {
         return replicas.stream().anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION));
     }
 
-    /** Returns whether a fault may have removed the elected replica from the ISR after the last report before its election. */
+    /**
+     * Returns whether a fault may have removed the elected replica from the ISR after the last report before its
+     * election.
+     */
     public boolean mayHaveFallenBehind(Election election) {
         long reportEvent = phases.stream()
                 .filter(phase -> phase.observedEvent() < election.observedEvent())
@@ -282,8 +291,9 @@ public final class PartitionTimeline {
      * Returns the first event that shows a node rejoining the ISR of another leader after an election, or
      * {@link EventIndex#NEVER}. The node has then fetched all committed records from the elected leader or a later one.
      *
-     * <p>A node that is first reported in the ISR together with the election may have caught up with the previous leader,
-     * if there was one. In particular, the expansion that completes a reassignment can elect a leader in the same record.
+     * <p>A node that is first reported in the ISR together with the election may have caught up with the previous
+     * leader, if there was one. In particular, the expansion that completes a reassignment can elect a leader in the
+     * same record.
      */
     public long rejoinedAfter(int node, Election election) {
         boolean withoutPreviousLeader = election.afterOffline() && !election.afterMissedEpochs();
@@ -311,7 +321,9 @@ public final class PartitionTimeline {
         return EventIndex.NEVER;
     }
 
-    /** The controller removes a restarted broker from the ISR when it fences it, which is also when it elects a leader. */
+    /**
+     * The controller removes a restarted broker from the ISR when it fences it, which is also when it elects a leader.
+     */
     private boolean isElectedAfterHeal(int position, int node) {
         Phase phase = phases.get(position);
         return mayHaveRejoinedIn(phase, node)
@@ -328,7 +340,10 @@ public final class PartitionTimeline {
                 nodes.deadUntilAfter(node, election.observedEvent()));
     }
 
-    /** Returns the first event at which a node reported the epoch of an election or a later one, or {@link EventIndex#NEVER}. */
+    /**
+     * Returns the first event at which a node reported the epoch of an election or a later one, or
+     * {@link EventIndex#NEVER}.
+     */
     public long reportedBy(int node, Election election) {
         return epochs.enteredBy(
                 node,

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /**
  * Turns the observations of a partition into its sequence of phases.
  *
- * <p>The controller's reports are complete and current, and are used for all epochs that they cover. A broker's metadata
- * can skip states, and can show an ISR that the leader has already changed. In a recorded history it therefore bounds
- * only the start of an epoch, and never the end of an ISR.
+ * <p>The controller's reports are complete and current, and are used for all epochs that they cover. A broker's
+ * metadata can skip states, and can show an ISR that the leader has already changed. In a recorded history it therefore
+ * bounds only the start of an epoch, and never the end of an ISR.
  */
 final class Phases {
     private final ObservedPartition observed;
@@ -116,7 +116,9 @@ final class Phases {
         }
     }
 
-    /** Returns an event index before which no broker led in the epoch. After missed epochs, any replica may have led. */
+    /**
+     * Returns an event index before which no broker led in the epoch. After missed epochs, any replica may have led.
+     */
     private long epochStart(ObservedState state, int epoch, boolean missed) {
         return (missed || !state.hasLeader() ? replicas.stream() : Stream.of(state.leader()))
                 .mapToLong(node -> epochs.notEnteredBefore(node, generation, epoch))

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of each replica's log over time, from the observer's {@code replica} events. Polled rows are evidence for the rules; the truncations in server logs only explain findings.
- * Times are nanoseconds since start.
+ * The state of each replica's log over time, from the observer's {@code replica} events. Polled rows are evidence for
+ * the rules; the truncations in server logs only explain findings. Times are nanoseconds since start.
  */
 public final class ReplicaTimeline {
     /** Represents an offset or epoch that the event does not contain. */
@@ -159,7 +159,9 @@ public final class ReplicaTimeline {
         }
     }
 
-    /** Returns the changes of one type in a partition, in event order. Role changes and truncations are in {@link #of}. */
+    /**
+     * Returns the changes of one type in a partition, in event order. Role changes and truncations are in {@link #of}.
+     */
     public <T extends LoggedChange> Stream<Logged<T>> logged(String partition, Class<T> type) {
         return otherChanges.getOrDefault(partition, List.of()).stream()
                 .filter(one -> type.isInstance(one.change()))

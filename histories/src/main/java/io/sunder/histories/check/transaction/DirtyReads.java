@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;
 import io.sunder.histories.check.finding.Report;

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.transaction;
 
-
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionFindings;

@@ -264,7 +264,8 @@ public final class TransactionCycles {
 
     private String name(int operation) {
         return (transactions.single(operation) ? "the send of " : "the transaction of ")
-                + history.clients().producer(transactions.process(operation)) + " (event " + transactions.invoked(operation) + ")";
+                + history.clients().producer(transactions.process(operation)) + " (event "
+                + transactions.invoked(operation) + ")";
     }
 
     private String record(RecordRef place) {

@@ -66,7 +66,10 @@ public final class ImportIndex implements ImportListener {
         this.keepsOffsets = keepsOffsets;
     }
 
-    /** Starts the next log. It has {@code payloads} if its values are those of the records, and may be a {@code dump} of segments. */
+    /**
+     * Starts the next log. It has {@code payloads} if its values are those of the records, and may be a {@code dump} of
+     * segments.
+     */
     public void startLog(String name, boolean payloads, boolean dump) {
         logs.add(new Reads());
         logName = name;

@@ -35,7 +35,9 @@ public final class UnloggedSends implements ImportListener {
         this.listedReads = readBack;
     }
 
-    /** Starts the next log. Lists of values that were read back are matched together, as {@link ReadBackEvents} does. */
+    /**
+     * Starts the next log. Lists of values that were read back are matched together, as {@link ReadBackEvents} does.
+     */
     public void startLog(boolean isReadBack) {
         listedReads = isReadBack ? readBack : new ListedReads(index);
         listedReads.startList();

@@ -132,7 +132,8 @@ public sealed interface ApplicationEvent extends ObserverEvent {
     }
 
     /**
-     * A step in sending an input by a command or over HTTP. Inputs are sent one at a time, in the order of their numbers.
+     * A step in sending an input by a command or over HTTP. Inputs are sent one at a time, in the order of their
+     * numbers.
      *
      * @param key the key by which results are ordered
      * @param detail why the input was not acknowledged

@@ -15,7 +15,9 @@ public enum ExitCause {
     RUNTIME("its launcher or the container engine failed"),
     /** A broker that had not served any request exited after {@code initial.broker.registration.timeout.ms}. */
     REGISTRATION_TIMEOUT("it had not registered within initial.broker.registration.timeout.ms"),
-    /** A broker shut down in an orderly way, at least {@code log.dir.failure.timeout.ms} after a log directory failed. */
+    /**
+     * A broker shut down in an orderly way, at least {@code log.dir.failure.timeout.ms} after a log directory failed.
+     */
     LOG_DIR_FAILURE_TIMEOUT("it may not have reported a failed log directory within log.dir.failure.timeout.ms"),
     /** The node ran an older release than before. Kafka rejects a metadata version that it does not support. */
     DOWNGRADE("it had been downgraded, and may not support the cluster's metadata version");

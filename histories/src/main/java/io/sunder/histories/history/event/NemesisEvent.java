@@ -66,7 +66,8 @@ public sealed interface NemesisEvent extends RunEvent
      * A client that has not advanced.
      *
      * @param reads whether it is a consumer or a group
-     * @param steps the partitions in which it has not advanced, or the transactional id under which it has not committed
+     * @param steps the partitions in which it has not advanced, or the transactional id under which it has not
+     *     committed
      */
     record PendingClient(String name, boolean reads, List<String> steps) {
         private static final int MAX_LISTED_STEPS = 12;

@@ -21,8 +21,8 @@ import tools.jackson.databind.JsonNode;
  * partitions much faster than it was parsed. Pieces are independent, so they can be packed in parallel.
  *
  * <p>The output is a sequence of blocks. Each block has an outline with the process, operation, partitions and time of
- * every event, the offsets of its sends and the extent of its polls, and one column of the other offsets and the values per
- * partition. The format is temporary and valid only within one check.
+ * every event, the offsets of its sends and the extent of its polls, and one column of the other offsets and the values
+ * per partition. The format is temporary and valid only within one check.
  */
 @SuppressWarnings("EnumOrdinal") // the same build writes and reads the ordinals
 public final class HistoryPacker implements Rows.Handler {

@@ -93,7 +93,10 @@ final class PlainRows {
         return plain ? position : DECLINED;
     }
 
-    /** Parses the optional {@code producer} and {@code late}, the only fields that most recorders write after the value of a send. */
+    /**
+     * Parses the optional {@code producer} and {@code late}, the only fields that most recorders write after the value
+     * of a send.
+     */
     private boolean producer(Event event) {
         if (!accept(notation.producer)) {
             return true;

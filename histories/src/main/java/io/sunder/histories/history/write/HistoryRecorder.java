@@ -352,7 +352,9 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(error(tail, error));
     }
 
-    /** Returns the index that the next event will get. All events with a lower index have been recorded. Never blocks. */
+    /**
+     * Returns the index that the next event will get. All events with a lower index have been recorded. Never blocks.
+     */
     public long nextIndex() {
         return nextIndex;
     }
@@ -459,8 +461,7 @@ public final class HistoryRecorder implements AutoCloseable {
         if (clientId != null) {
             tail.put(CLIENT_ID).putString(clientId);
         }
-        return tail.put(Objects.requireNonNull(TYPES.get(type)))
-                .put(Objects.requireNonNull(KINDS.get(kind)));
+        return tail.put(Objects.requireNonNull(TYPES.get(type))).put(Objects.requireNonNull(KINDS.get(kind)));
     }
 
     private LineBuffer tail() {

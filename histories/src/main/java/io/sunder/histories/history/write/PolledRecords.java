@@ -1,6 +1,5 @@
 package io.sunder.histories.history.write;
 
-import java.util.TreeMap;
 import io.sunder.histories.history.LineBuffer;
 import io.sunder.histories.history.LineBuffer.LongPairs;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**

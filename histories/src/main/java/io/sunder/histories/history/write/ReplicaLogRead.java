@@ -96,7 +96,9 @@ public final class ReplicaLogRead {
         logs.addAll(other.logs);
     }
 
-    /** Returns whether the current log has the same range, and as many records and markers, as that of an earlier read. */
+    /**
+     * Returns whether the current log has the same range, and as many records and markers, as that of an earlier read.
+     */
     public boolean repeats(ReplicaLogRead earlier) {
         return !earlier.logs.isEmpty()
                 && last().start == earlier.last().start

@@ -1,6 +1,5 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
@@ -17,6 +16,7 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,7 +152,9 @@ public final class BaselineCommand implements Runnable {
             List<ViolationGroup> selected =
                     examined.against(Files.exists(file) ? Baseline.read(file) : Baseline.kafka()).stream()
                             .filter(group -> anomalies.isEmpty()
-                                    || anomalies.stream().anyMatch(chosen -> chosen.includes(group.signature().anomaly())))
+                                    || anomalies.stream()
+                                            .anyMatch(chosen -> chosen.includes(
+                                                    group.signature().anomaly())))
                             .toList();
             if (selected.isEmpty()) {
                 throw new UsageException("the run has no " + (anomalies.isEmpty() ? "violation" : "such violation"));

@@ -1,9 +1,9 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.io.console.Console;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
@@ -86,10 +86,13 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--messages",
             paramLabel = "N",
-            description = "How many messages to show before the anomaly (default: " + Explainer.DEFAULT_MESSAGES + "); implies --verbose.")
+            description = "How many messages to show before the anomaly (default: " + Explainer.DEFAULT_MESSAGES
+                    + "); implies --verbose.")
     private Optional<Integer> messageCount = Optional.empty();
 
-    @Option(names = {"-v", "--verbose"}, description = "Also list the messages of the protocol trace around the anomaly.")
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Also list the messages of the protocol trace around the anomaly.")
     private boolean verbose;
 
     @Option(names = "--json", description = "Print one JSON object.")

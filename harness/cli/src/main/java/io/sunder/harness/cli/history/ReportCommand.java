@@ -1,28 +1,28 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.io.console.Console.Colour;
-import io.sunder.histories.verdict.Verdict.Outcome;
+import io.sunder.harness.ReportFile;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.cluster.evidence.LoggedRemoval;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.search.trial.UsageException;
-import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.histories.history.read.HistorySource;
-import io.sunder.harness.cluster.evidence.LoggedRemoval;
-import io.sunder.harness.cluster.evidence.BrokerLogs;
-import java.util.stream.Stream;
-import java.time.ZoneId;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;
-import java.util.concurrent.Callable;
-import io.sunder.harness.ReportFile;
-import io.sunder.harness.cli.option.SharedOptions;
-import io.sunder.harness.cli.option.StoreOption;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,18 +93,21 @@ public final class ReportCommand implements Callable<Integer> {
         } else if (Files.isRegularFile(target) && files.stream().anyMatch(file -> isSameFile(file, target))) {
             throw new UsageException(target + " is one of the logs; choose another file with -o");
         }
-        BrokerLogs read =
-                BrokerLogs.read(files.stream().map(HistorySource::of).toList(), Optional.empty(), ZoneId.systemDefault());
+        BrokerLogs read = BrokerLogs.read(
+                files.stream().map(HistorySource::of).toList(), Optional.empty(), ZoneId.systemDefault());
         Path report = ReportFile.write(read, target);
         List<LoggedRemoval> removals = read.removals();
         TerminalSummary summary = new TerminalSummary(Colour.YELLOW, Outcome.UNKNOWN.name(), read.headline());
         removals.stream()
                 .limit(MAX_REMOVALS)
-                .forEach(removal -> summary.addInFull("removed", removal.describe() + "; " + removal.describeCircumstances()));
+                .forEach(removal ->
+                        summary.addInFull("removed", removal.describe() + "; " + removal.describeCircumstances()));
         if (removals.size() > MAX_REMOVALS) {
             summary.addInFull("removed", "... and " + (removals.size() - MAX_REMOVALS) + " more");
         }
-        summary.addInFull("because", "logs do not show what clients sent and received, or which losses the settings allow")
+        summary.addInFull(
+                        "because",
+                        "logs do not show what clients sent and received, or which losses the settings allow")
                 .addAll(Rank.IMPORTANT, "note", read.notes(), 1)
                 .addPath("report", report);
         try (Console console = StandardOutput.console(System.out)) {

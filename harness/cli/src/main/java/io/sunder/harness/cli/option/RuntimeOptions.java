@@ -51,7 +51,9 @@ public final class RuntimeOptions {
                     "How long an application may take to start, and a starting cluster may make no progress (default: 60s; for hunt, 2m).")
     private Optional<Duration> readyTimeout = Optional.empty();
 
-    /** Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named. */
+    /**
+     * Throws a {@link UsageException} if an image is invalid, or if the engine does not fit a runtime that was named.
+     */
     public RuntimeChoice choice() {
         Map<String, String> named = NameValue.map(images);
         runtime.ifPresent(chosen -> engine.ifPresent(chosen::requireFits));

@@ -167,7 +167,9 @@ public final class ScenarioOverrides {
                 : changed;
     }
 
-    /** Prints the {@link ScenarioWarnings}. They go to standard error, so that no option for quiet output hides them. */
+    /**
+     * Prints the {@link ScenarioWarnings}. They go to standard error, so that no option for quiet output hides them.
+     */
     public static void printWarnings(Scenario scenario) {
         Target tested;
         try {

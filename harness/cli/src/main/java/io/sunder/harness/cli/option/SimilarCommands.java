@@ -19,7 +19,8 @@ public final class SimilarCommands {
         List<CommandSpec> commands = descendants(root).toList();
         Optional<String> nearest = typed.startsWith("-")
                 ? Optional.of(typed.replaceFirst("^-+", ""))
-                : Suggestion.nearest(typed, commands.stream().map(CommandSpec::name).toList());
+                : Suggestion.nearest(
+                        typed, commands.stream().map(CommandSpec::name).toList());
         return commands.stream()
                 .filter(command -> nearest.filter(command.name()::equals).isPresent())
                 .map(CommandSpec::qualifiedName)

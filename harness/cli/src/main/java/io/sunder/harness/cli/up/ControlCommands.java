@@ -182,7 +182,9 @@ public final class ControlCommands {
                 + cause.map(fault -> " (" + fault.id() + ")").orElse("");
     }
 
-    /** Returns whether a match of {@link #PARTITION} is a node or a link, such as {@code broker-1} or {@code 2-to-1}. */
+    /**
+     * Returns whether a match of {@link #PARTITION} is a node or a link, such as {@code broker-1} or {@code 2-to-1}.
+     */
     private static boolean namesNodes(String text, Matcher named) {
         boolean isArgument = text.startsWith("(", named.start() - 1) && !text.startsWith("not(", named.start() - 4);
         return !isArgument

@@ -16,7 +16,10 @@ record Advice(FailureRun before, List<Remedy> remedies, FailureRun after) {
         return new Advice(run, List.of(), run);
     }
 
-    /** Returns whether the loss, or else the lasting outage, is gone. A longer outage may be the price of losing nothing. */
+    /**
+     * Returns whether the loss, or else the lasting outage, is gone. A longer outage may be the price of losing
+     * nothing.
+     */
     boolean cures() {
         return before.lost() > 0
                 ? after.survival() == Status.VALID

@@ -51,12 +51,16 @@ public final class AssessmentReport {
         return required.contains(row.failure().name());
     }
 
-    /** A failure that is not required may lose records. It must still have a verdict, or the table would be incomplete. */
+    /**
+     * A failure that is not required may lose records. It must still have a verdict, or the table would be incomplete.
+     */
     Status status(FailureRun row) {
         return isRequired(row) || row.damage().isEmpty() ? row.survival() : Status.VALID;
     }
 
-    /** Returns the worst status of the failures. It is valid only if all have run, and the required ones were survived. */
+    /**
+     * Returns the worst status of the failures. It is valid only if all have run, and the required ones were survived.
+     */
     public Status status() {
         return Stream.of(Status.INVALID, Status.HARNESS_ERROR, Status.UNKNOWN)
                 .filter(status -> rows.stream().anyMatch(row -> status(row) == status))
@@ -143,7 +147,9 @@ public final class AssessmentReport {
         return String.join("; ", parts);
     }
 
-    /** Returns what the table cannot show: its marks, runs without a clear result, and the failures that do not apply. */
+    /**
+     * Returns what the table cannot show: its marks, runs without a clear result, and the failures that do not apply.
+     */
     List<String> footnotes() {
         Map<String, List<String>> namesByText = new LinkedHashMap<>();
         for (FailureRun row : rows) {

@@ -33,7 +33,10 @@ final class AssessmentTable {
         return String.format(Locale.ROOT, format, name, lost, cells.get(1), cells.get(2), cells.get(3), cells.get(4));
     }
 
-    /** Returns a cell for each of the {@link #COLUMNS}. A star marks a permitted loss, and a question mark an unknown verdict. */
+    /**
+     * Returns a cell for each of the {@link #COLUMNS}. A star marks a permitted loss, and a question mark an unknown
+     * verdict.
+     */
     static List<String> cells(FailureRun run) {
         return run.damage()
                 .map(damage -> List.of(

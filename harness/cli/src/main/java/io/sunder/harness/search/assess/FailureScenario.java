@@ -124,7 +124,9 @@ final class FailureScenario {
         return restarts && !fault.selectors().stream().allMatch(Selector::isController);
     }
 
-    /** Returns whether the run keeps a metadata log that the failure would destroy, and that no quorum could restore. */
+    /**
+     * Returns whether the run keeps a metadata log that the failure would destroy, and that no quorum could restore.
+     */
     boolean sparesOnlyMetadataLog() {
         return separatesControllers() && base.cluster().controllers() < 3;
     }

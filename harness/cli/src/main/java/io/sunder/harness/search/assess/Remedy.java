@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A change of a configuration that may prevent a loss or a lasting outage. Each undoes one clause with which the contract
- * permits the damage; see {@code docs/explanation/contract.md}. It becomes advice only once a run has shown that it works.
+ * A change of a configuration that may prevent a loss or a lasting outage. Each undoes one clause with which the
+ * contract permits the damage; see {@code docs/explanation/contract.md}. It becomes advice only once a run has shown
+ * that it works.
  *
  * @param text follows the word "with"
  * @param setting the name under which the user's files have the present value

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known findings,
- * and for one per scenario with an allowed loss, and one with allowed duplicates only.
- * Of the other runs, including those whose findings a reference may have too, the first few per
- * scenario and status are kept completely, and the rest without their nodes' logs and data. Thread-safe.
+ * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known
+ * findings, and for one per scenario with an allowed loss, and one with allowed duplicates only. Of the other runs,
+ * including those whose findings a reference may have too, the first few per scenario and status are kept completely,
+ * and the rest without their nodes' logs and data. Thread-safe.
  */
 final class KeepPolicy implements UnaryOperator<TrialResult> {
     private static final Logger LOG = LoggerFactory.getLogger(KeepPolicy.class);
@@ -26,7 +26,9 @@ final class KeepPolicy implements UnaryOperator<TrialResult> {
     private final int runsWithNodes;
     private final Map<List<?>, Integer> keptByScenarioAndStatus = new ConcurrentHashMap<>();
 
-    /** Creates a policy that also counts the kept runs of earlier results. Harness errors are rerun and do not count. */
+    /**
+     * Creates a policy that also counts the kept runs of earlier results. Harness errors are rerun and do not count.
+     */
     KeepPolicy(boolean keepAll, int runsWithNodes, List<TrialResult> earlier) {
         this.keepAll = keepAll;
         this.runsWithNodes = runsWithNodes;

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * The file {@code settings.tsv}, with the name and settings of each scenario that a campaign ran. It prevents a campaign
- * from being resumed with other options, which would mix the results of different brokers. All methods throw
+ * The file {@code settings.tsv}, with the name and settings of each scenario that a campaign ran. It prevents a
+ * campaign from being resumed with other options, which would mix the results of different brokers. All methods throw
  * {@link RunException} if the file cannot be read or written.
  */
 final class SettingsFile {

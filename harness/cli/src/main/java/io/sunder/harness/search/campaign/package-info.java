@@ -1,4 +1,7 @@
-/** Campaigns: many scenarios with many seeds, on one machine or in shards. The entry point is {@link io.sunder.harness.search.campaign.Campaign}. */
+/**
+ * Campaigns: many scenarios with many seeds, on one machine or in shards. The entry point is
+ * {@link io.sunder.harness.search.campaign.Campaign}.
+ */
 @NullMarked
 package io.sunder.harness.search.campaign;
 

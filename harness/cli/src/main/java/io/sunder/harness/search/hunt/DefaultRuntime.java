@@ -16,8 +16,8 @@ public final class DefaultRuntime {
     private DefaultRuntime() {}
 
     /**
-     * Returns the settings for simulation if it is possible. Otherwise returns those for the default runtime, and prints why, unless
-     * the workload is an application, which is simulated only on request.
+     * Returns the settings for simulation if it is possible. Otherwise returns those for the default runtime, and
+     * prints why, unless the workload is an application, which is simulated only on request.
      *
      * @param settings returns the hunt's settings for a runtime
      * @throws UsageException if the hunt cannot run there either

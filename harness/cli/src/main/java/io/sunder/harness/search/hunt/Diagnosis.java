@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
  * The meaning of an episode's verdict for a hunt.
  *
  * @param result the episode's result, with the tickets of the baseline
- * @param symptom the name by which findings are grouped: the origin of the first new anomaly, whether an election or a truncation
- *     caused it, and its mechanism; or {@code no-recovery} or {@code never-ready}; or the tickets if all violations
- *     are known; empty if the episode found nothing
+ * @param symptom the name by which findings are grouped: the origin of the first new anomaly, whether an election or a
+ *     truncation caused it, and its mechanism; or {@code no-recovery} or {@code never-ready}; or the tickets if all
+ *     violations are known; empty if the episode found nothing
  */
 record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) {
     /** The symptom of a cluster that never became ready. */
@@ -77,8 +77,8 @@ record Diagnosis(Verdict verdict, TrialResult result, Optional<String> symptom) 
     }
 
     /**
-     * Returns whether the exit of a node is all that kept the final read from starting. The checker gives a further reason
-     * for each partition whose stall that node does not explain.
+     * Returns whether the exit of a node is all that kept the final read from starting. The checker gives a further
+     * reason for each partition whose stall that node does not explain.
      */
     private static boolean endedWithExit(Verdict verdict) {
         List<UnknownReason.Kind> reasons = verdict.unknown().stream()

@@ -30,7 +30,8 @@ interface EpisodeExecutor extends AutoCloseable {
     /**
      * Adds the nodes' files to the last episode's directory, and a verdict and an HTML report if it was checked.
      *
-     * @param complete whether to include the expensive evidence: a real cluster is stopped, and a simulation is replayed
+     * @param complete whether to include the expensive evidence: a real cluster is stopped, and a simulation is
+     *     replayed
      */
     void saveEvidence(RunDirectory directory, boolean complete) throws IOException;
 

@@ -42,8 +42,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Draws the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short faults, and
- * background faults that last for the whole episode. Thread-safe.
+ * Draws the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short
+ * faults, and background faults that last for the whole episode. Thread-safe.
  */
 final class EpisodeGenerator implements Episodes {
     static final int MAX_FAULTS = 12;
@@ -65,9 +65,10 @@ final class EpisodeGenerator implements Episodes {
     private static final Duration RECOVERY_WITH_LONG_TIMEOUTS = Duration.ofSeconds(75);
 
     /**
-     * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known leader
-     * (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must occur
-     * within {@link #SIMULATED_RECOVERY}. Other episodes keep Kafka's interval, so that a missed election is found.
+     * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known
+     * leader (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must
+     * occur within {@link #SIMULATED_RECOVERY}. Other episodes keep Kafka's interval, so that a missed election is
+     * found.
      */
     private static final Map<String, String> PERIODIC_ELECTIONS =
             Map.of("leader.imbalance.check.interval.seconds", "5");
@@ -286,8 +287,8 @@ final class EpisodeGenerator implements Episodes {
 
     /**
      * Rejects a disk fault with any other broker crash: the controller trusts no replica that crashed, and if none is
-     * left, it elects the last leader even if that leader lost data (KIP-966). Every hunt would report that. Also rejects
-     * two chains that end an episode: they would start together, and each needs an otherwise healthy cluster.
+     * left, it elects the last leader even if that leader lost data (KIP-966). Every hunt would report that. Also
+     * rejects two chains that end an episode: they would start together, and each needs an otherwise healthy cluster.
      */
     private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
         FaultChain first = chain(a, features, DEFAULT_TOPIC);

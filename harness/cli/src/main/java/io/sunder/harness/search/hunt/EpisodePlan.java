@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The features and the faults of one episode, independent of any topic. An {@link EpisodeGenerator} creates plans and turns
- * them into scenarios.
+ * The features and the faults of one episode, independent of any topic. An {@link EpisodeGenerator} creates plans and
+ * turns them into scenarios.
  *
  * @param faults ordered by start time
  */

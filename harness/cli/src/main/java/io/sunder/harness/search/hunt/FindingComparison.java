@@ -75,7 +75,9 @@ final class FindingComparison implements ComparedJob {
         return Optional.ofNullable(failed.poll());
     }
 
-    /** A candidate does not count as a hit if the reference shows the symptom too. It may have shrunk into an old bug. */
+    /**
+     * A candidate does not count as a hit if the reference shows the symptom too. It may have shrunk into an old bug.
+     */
     TrialResult ofCandidate(Scenario candidate, TrialResult result, Symptom symptom) throws InterruptedException {
         Optional<Reference> reference = settings.reference();
         return reference.isPresent()

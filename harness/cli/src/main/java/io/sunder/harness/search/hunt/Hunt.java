@@ -284,8 +284,8 @@ public final class Hunt implements AutoCloseable {
     }
 
     /**
-     * Returns whether shrinking and confirmation must stop. Once the hunt has failed they may outlast the budget, so that a
-     * late finding gets them.
+     * Returns whether shrinking and confirmation must stop. Once the hunt has failed they may outlast the budget, so
+     * that a late finding gets them.
      */
     boolean isFollowUpOver() {
         Duration grace = foundViolation

@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One job of a hunt: chooses episodes for its cluster, records their results, and shrinks and confirms new findings. */
+/**
+ * One job of a hunt: chooses episodes for its cluster, records their results, and shrinks and confirms new findings.
+ */
 final class Hunter implements TrialSource {
     private static final int MAX_CONSECUTIVE_ERRORS = 3;
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;

@@ -38,10 +38,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Episodes that keep the cluster, the topics and the workload of a scenario, and replace its faults. Sequences of faults
- * run concurrently: on the cluster, on the instances of an application, and on simulated threads. Within a sequence, a fault
- * waits for the heal of the previous one. Kills at requests come last, because a killed member stalls its group until
- * its session expires.
+ * Episodes that keep the cluster, the topics and the workload of a scenario, and replace its faults. Sequences of
+ * faults run concurrently: on the cluster, on the instances of an application, and on simulated threads. Within a
+ * sequence, a fault waits for the heal of the previous one. Kills at requests come last, because a killed member stalls
+ * its group until its session expires.
  */
 final class ScenarioEpisodes implements Episodes {
     private static final int MIN_DURATION_MS = 500;

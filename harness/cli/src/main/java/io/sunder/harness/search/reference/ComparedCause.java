@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 /**
  * What makes two findings the same, on either build and in any scenario.
  *
- * @param origin the known bug, the mechanism or the error of the violations; or else the first invariant that was broken
- *     in their partition; or else the most severe anomaly there
+ * @param origin the known bug, the mechanism or the error of the violations; or else the first invariant that was
+ *     broken in their partition; or else the most severe anomaly there
  * @param topic the topic, or the role of a node
  * @param claimed whether only a claim forbids the violations
  */

@@ -8,10 +8,14 @@ import java.util.Optional;
 /** The hunt or campaign whose findings a {@link ReferenceComparison} judges. Its methods must be thread-safe. */
 public interface ComparedJob {
 
-    /** Returns a name such as {@code hunt 1/4}. Only a job with the same name continues this one's undecided findings. */
+    /**
+     * Returns a name such as {@code hunt 1/4}. Only a job with the same name continues this one's undecided findings.
+     */
     String name();
 
-    /** Returns the settings of a run of an earlier job, for the present build; empty if this job has no such scenario. */
+    /**
+     * Returns the settings of a run of an earlier job, for the present build; empty if this job has no such scenario.
+     */
     Optional<RunSettings> recreate(Origin origin);
 
     /** Returns the name of a topic without what differs between the runs of this job. */

@@ -53,7 +53,9 @@ final class Questions {
         return changed;
     }
 
-    /** Returns the most urgent run that is affordable, and of equally urgent ones that of the scenario with the fewest. */
+    /**
+     * Returns the most urgent run that is affordable, and of equally urgent ones that of the scenario with the fewest.
+     */
     Optional<Run> next(Predicate<Urgency> affordable) {
         // One regression fails a result, so its other findings need no answer.
         Set<TrialKey> failed = all.stream()

@@ -39,7 +39,10 @@ record RateComparison(List<Long> onBuild, List<Long> onReference) {
         return new Proportion((int) sizes.stream().filter(each -> each > size).count(), sizes.size());
     }
 
-    /** Returns the p-value of the build's being worse: in its rate, or in how often it far exceeds the reference's sizes. */
+    /**
+     * Returns the p-value of the build's being worse: in its rate, or in how often it far exceeds the reference's
+     * sizes.
+     */
     private double p() {
         long large = MAX_RATIO * onReference.stream().reduce(0L, Math::max);
         return Math.min(reference().pLower(build()), above(large, onReference).pLower(above(large, onBuild)));

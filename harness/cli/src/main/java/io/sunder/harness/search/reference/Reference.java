@@ -54,7 +54,9 @@ public final class Reference {
         return "reference " + target + " " + TestedBuild.of(target).checksum();
     }
 
-    /** Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing. */
+    /**
+     * Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing.
+     */
     public void requireOtherThan(RunSettings tested) {
         Target program = Target.parse(tested.scenario().target());
         boolean sameProgram = program.toString().equals(target.toString())

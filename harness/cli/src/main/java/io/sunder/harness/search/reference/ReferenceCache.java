@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What earlier jobs have learned about a reference, and which of their findings are still undecided. The name of its file
- * depends on the reference's jars and on Sunder's build, so a change of either starts afresh.
+ * What earlier jobs have learned about a reference, and which of their findings are still undecided. The name of its
+ * file depends on the reference's jars and on Sunder's build, so a change of either starts afresh.
  *
  * @param scenarios the most recently used first
  */
@@ -78,8 +78,8 @@ record ReferenceCache(List<Entry> scenarios) {
     }
 
     /**
-     * Adds entries to a file, which jobs for other builds may share. They replace those of the same scenario and work. If
-     * there are too many, those without an undecided finding go first.
+     * Adds entries to a file, which jobs for other builds may share. They replace those of the same scenario and work.
+     * If there are too many, those without an undecided finding go first.
      */
     static void add(Path file, List<Entry> newer) {
         Set<List<String>> seen = new HashSet<>();

@@ -112,8 +112,8 @@ public final class ReferenceComparison {
     }
 
     /**
-     * Returns a result whose findings are split by cause, and have their first answers: recognized bugs of the reference
-     * are pre-existing, and the other new findings are undecided. Its run must still exist.
+     * Returns a result whose findings are split by cause, and have their first answers: recognized bugs of the
+     * reference are pre-existing, and the other new findings are undecided. Its run must still exist.
      */
     public TrialResult prepare(TrialResult result) {
         List<Part> parts = parts(result);
@@ -149,8 +149,8 @@ public final class ReferenceComparison {
     }
 
     /**
-     * Starts to compare a result that has been {@linkplain #prepare prepared} and saved, given the settings of its run. It
-     * does nothing if the result is being compared already.
+     * Starts to compare a result that has been {@linkplain #prepare prepared} and saved, given the settings of its run.
+     * It does nothing if the result is being compared already.
      */
     public synchronized void add(Origin origin, RunSettings settings, TrialResult result) {
         if (!result.findings().attributions().isEmpty() && !latest.containsKey(result.key())) {
@@ -197,8 +197,8 @@ public final class ReferenceComparison {
     }
 
     /**
-     * Makes the runs that are due. Those that are not urgent are spread over the budget, so that a late finding still gets
-     * its first runs.
+     * Makes the runs that are due. Those that are not urgent are spread over the budget, so that a late finding still
+     * gets its first runs.
      *
      * @param beforeRun called before each run, to make room for its cluster
      */

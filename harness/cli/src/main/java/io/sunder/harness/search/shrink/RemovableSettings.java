@@ -55,7 +55,9 @@ final class RemovableSettings {
         addClients(scenario.workload(), cluster.defaults());
     }
 
-    /** Returns whether the checks follow the settings. A claim or a fixed limit would condemn what a default permits. */
+    /**
+     * Returns whether the checks follow the settings. A claim or a fixed limit would condemn what a default permits.
+     */
     static boolean canBeRemoved(Scenario scenario) {
         return scenario.claim().isEmpty() && scenario.limits().maxUnavailable().isEmpty();
     }

@@ -15,11 +15,13 @@ import java.util.stream.IntStream;
 /**
  * The strategy for simulations. A scenario with a seed always has the same result, so no pair is run twice and no rate
  * is estimated. A candidate is tried only with its own seed, unless the original misses the symptom with a neighbouring
- * seed. The symptom is then a rare race, so a candidate is also tried with the following seeds, and keeps the first that
- * shows it. The decisions do not depend on the number of jobs.
+ * seed. The symptom is then a rare race, so a candidate is also tried with the following seeds, and keeps the first
+ * that shows it. The decisions do not depend on the number of jobs.
  */
 final class SeedStrategy implements ShrinkStrategy {
-    /** One candidate can make the simulator fail with all of its seeds. If several in a row do, the machine is suspect. */
+    /**
+     * One candidate can make the simulator fail with all of its seeds. If several in a row do, the machine is suspect.
+     */
     private static final int MAX_FAILED_CANDIDATES = 3;
 
     /** The number of further seeds with which the original must show the symptom, or else it is a rare race. */

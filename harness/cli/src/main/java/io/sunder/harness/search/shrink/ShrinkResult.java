@@ -33,7 +33,9 @@ public record ShrinkResult(
         decisions = List.copyOf(decisions);
     }
 
-    /** Returns the result of shrinking {@link #smallest} further, or this result if that did not reproduce the symptom. */
+    /**
+     * Returns the result of shrinking {@link #smallest} further, or this result if that did not reproduce the symptom.
+     */
     public ShrinkResult followedBy(ShrinkResult next) {
         if (next.smallest.isEmpty() || next.rate.hits() == 0) {
             return this;

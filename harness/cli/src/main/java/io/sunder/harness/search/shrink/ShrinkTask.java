@@ -65,7 +65,9 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         return WorkerHosts.obstacle(progress).isEmpty() ? Optional.of(simulated) : Optional.empty();
     }
 
-    /** Runs a scenario on this task's runtime until it shows the anomaly, at most {@link #times} times. Keeps that run. */
+    /**
+     * Runs a scenario on this task's runtime until it shows the anomaly, at most {@link #times} times. Keeps that run.
+     */
     public Proportion confirm(Scenario scenario, TrialRunner runner, ShrinkDirectory directory)
             throws InterruptedException {
         Trial trial = run.trial(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
@@ -74,7 +76,10 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
                 new ConfirmationTrials(runner, runner::isStopped).untilShown(attempt -> trial, times, symptom));
     }
 
-    /** Adds to a simulated result how often it showed on this task's runtime. If it did, its command becomes this task's. */
+    /**
+     * Adds to a simulated result how often it showed on this task's runtime. If it did, its command becomes this
+     * task's.
+     */
     public ShrinkReport withConfirmation(ShrinkReport simulated, Proportion rate, ShrinkDirectory directory) {
         ShrinkReport report = rate.hits() == 0
                 ? simulated

@@ -34,7 +34,8 @@ import java.util.function.Function;
  * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
  * reductions greedily until none succeeds. Last, it returns settings to Kafka's defaults, again by delta debugging. A
  * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
- * trials lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance shrinks once.
+ * trials lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
+ * shrinks once.
  */
 public final class Shrinker {
     private static final int MAX_PASSES = 3;
@@ -112,8 +113,8 @@ public final class Shrinker {
     }
 
     /**
-     * Reduces faults, durations, partitions, load and settings. Returns the best result so far if the budget ends or the
-     * rerun is stopped.
+     * Reduces faults, durations, partitions, load and settings. Returns the best result so far if the budget ends or
+     * the rerun is stopped.
      *
      * @param concrete the recorded schedule of the original run, which has the injection time of each fault
      * @throws RunException if the original scenario cannot be run
@@ -260,7 +261,10 @@ public final class Shrinker {
         return decide(step, evaluation, evaluation.good());
     }
 
-    /** Falls back to earlier scenarios until one is confirmed, or needs no confirmation, as the oldest {@code certain} do. */
+    /**
+     * Falls back to earlier scenarios until one is confirmed, or needs no confirmation, as the oldest {@code certain}
+     * do.
+     */
     private void confirm(int certain) throws InterruptedException {
         boolean confirmed = false;
         while (!confirmed && accepted.size() > certain) {

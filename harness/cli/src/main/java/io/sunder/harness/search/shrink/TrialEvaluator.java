@@ -165,8 +165,8 @@ final class TrialEvaluator {
     }
 
     /**
-     * Runs a trial. Repeated harness errors or vacuous runs count as one miss only if another scenario still runs. Otherwise the machine
-     * is at fault, and this candidate and all later ones would be rejected permanently.
+     * Runs a trial. Repeated harness errors or vacuous runs count as one miss only if another scenario still runs.
+     * Otherwise the machine is at fault, and this candidate and all later ones would be rejected permanently.
      */
     private TrialResult runTrial(Scenario scenario) throws InterruptedException {
         TrialResult result = runWithinBudget(scenario);

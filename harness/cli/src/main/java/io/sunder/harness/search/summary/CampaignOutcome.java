@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
-/** The outcome of a campaign or hunt, in ascending severity. It passes if its verdicts are the expected ones, which need not be valid. */
+/**
+ * The outcome of a campaign or hunt, in ascending severity. It passes if its verdicts are the expected ones, which need
+ * not be valid.
+ */
 public enum CampaignOutcome {
     PASSED,
     /** It would pass if the reference turned out to have some of its findings. */

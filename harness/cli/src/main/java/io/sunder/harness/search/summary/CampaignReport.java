@@ -96,7 +96,10 @@ public record CampaignReport(
         return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
     }
 
-    /** Returns what follows the outcome in the first line: why it has not passed, the {@link #damage}, and the numbers of runs. */
+    /**
+     * Returns what follows the outcome in the first line: why it has not passed, the {@link #damage}, and the numbers
+     * of runs.
+     */
     public String headline() {
         return Stream.of(reason(), damage(), Optional.of(counts()))
                 .flatMap(Optional::stream)

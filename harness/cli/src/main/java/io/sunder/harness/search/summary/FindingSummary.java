@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The findings of some results in sections: regressions, undecided, new, allowed, pre-existing, known, no longer seen, and what was not checked. A section without lines is omitted.
+ * The findings of some results in sections: regressions, undecided, new, allowed, pre-existing, known, no longer seen,
+ * and what was not checked. A section without lines is omitted.
  *
  * @param sections the template {@code campaign.html} reads them
  */

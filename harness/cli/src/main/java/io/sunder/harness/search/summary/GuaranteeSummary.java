@@ -24,8 +24,8 @@ record GuaranteeSummary(List<TrialResult> results) {
     }
 
     /**
-     * Returns a text for the first line, such as {@code 1,339 acknowledged records were lost in 1 run (allowed: acks=1)}.
-     * It is empty if no record was lost or is undecided, and none was duplicated with permission.
+     * Returns a text for the first line, such as {@code 1,339 acknowledged records were lost in 1 run (allowed:
+     * acks=1)}. It is empty if no record was lost or is undecided, and none was duplicated with permission.
      */
     Optional<String> damage() {
         List<Guarantees> violated =

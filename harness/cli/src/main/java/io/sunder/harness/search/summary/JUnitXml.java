@@ -115,7 +115,9 @@ public final class JUnitXml {
         xml.writeEndElement();
     }
 
-    /** Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too. */
+    /**
+     * Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too.
+     */
     private static void writeOutput(XMLStreamWriter xml, List<TrialResult> results, CampaignReport report)
             throws XMLStreamException {
         FindingSummary findings = FindingSummary.of(results, report.baseline());

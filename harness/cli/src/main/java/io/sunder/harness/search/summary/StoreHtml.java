@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Renders the HTML views of a store from the current content of its directories. A damaged file affects only its own entry. */
+/**
+ * Renders the HTML views of a store from the current content of its directories. A damaged file affects only its own
+ * entry.
+ */
 final class StoreHtml {
     /** The search depth, sufficient for {@code downloads/2026-12-24/nightly/runs/quickstart/RUN}. */
     private static final int DEPTH = 7;

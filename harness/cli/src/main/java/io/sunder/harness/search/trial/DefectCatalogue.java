@@ -37,8 +37,9 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
     }
 
     /**
-     * A build of another broker with defects that {@code --defect} can switch on, such as the test kit's mutants of Kafka.
-     * Another jar contributes it through {@link ServiceLoader}. Its nodes read the same property as the built-in broker.
+     * A build of another broker with defects that {@code --defect} can switch on, such as the test kit's mutants of
+     * Kafka. Another jar contributes it through {@link ServiceLoader}. Its nodes read the same property as the built-in
+     * broker.
      */
     public interface Build {
         /** Returns the ids of its defects. */

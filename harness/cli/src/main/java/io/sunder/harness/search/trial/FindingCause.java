@@ -29,8 +29,9 @@ public record FindingCause(
 
     /**
      * Returns the finding of a run that best explains one of them. That is the finding itself if it has a mechanism
-     * or an error. Otherwise it is the first invariant that was broken in the same partition. Otherwise it is the most severe
-     * unexplained finding there: one lost range shows as many anomalies, and two unknown bugs rarely meet in a partition.
+     * or an error. Otherwise it is the first invariant that was broken in the same partition. Otherwise it is the most
+     * severe unexplained finding there: one lost range shows as many anomalies, and two unknown bugs rarely meet in a
+     * partition.
      */
     public static ViolationGroup origin(ViolationGroup group, List<ViolationGroup> findings) {
         if (group.signature().hasCause()) {

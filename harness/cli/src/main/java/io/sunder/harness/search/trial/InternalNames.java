@@ -35,7 +35,10 @@ public final class InternalNames {
 
     private InternalNames() {}
 
-    /** Returns a line for each kind of name of which some are missing. Nothing is missing in the releases that Sunder knows. */
+    /**
+     * Returns a line for each kind of name of which some are missing. Nothing is missing in the releases that Sunder
+     * knows.
+     */
     public static List<String> missingIn(Target target) {
         try {
             return target instanceof ApacheKafka kafka && !kafka.isDescribed()

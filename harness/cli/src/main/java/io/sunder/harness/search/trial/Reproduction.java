@@ -65,7 +65,9 @@ public final class Reproduction {
         return symptom;
     }
 
-    /** Runs one more replay, and deletes its run unless it is {@link #kept}. Returns empty if the runner was stopped. */
+    /**
+     * Runs one more replay, and deletes its run unless it is {@link #kept}. Returns empty if the runner was stopped.
+     */
     public Optional<TrialResult> replay(TrialRunner runner, Trial trial) throws InterruptedException {
         Optional<TrialResult> replay = runner.sample(trial, runner.executor());
         replay.ifPresent(replays::add);
@@ -157,7 +159,10 @@ public final class Reproduction {
         return json(run, times, symptom::counts);
     }
 
-    /** Returns that object for one of several targets, with the rate of {@link #describeRate} or else {@code cannot-run}. */
+    /**
+     * Returns that object for one of several targets, with the rate of {@link #describeRate} or else
+     * {@code cannot-run}.
+     */
     public ObjectNode json(Path run, int times, String target) {
         ObjectNode root = json(run, times, symptom::isDecidedBy).put("target", target);
         whyNoRate().ifPresent(reason -> root.put("cannot-run", reason));

@@ -112,7 +112,8 @@ public final class RunStore {
     }
 
     /**
-     * Prepares the run of a saved result for changes. The store may have been downloaded, so this deletes the run's links.
+     * Prepares the run of a saved result for changes. The store may have been downloaded, so this deletes the run's
+     * links.
      *
      * @return the result with its directory in this store, or with none if it is not there
      */

@@ -171,10 +171,10 @@ public record SavedRun(
     }
 
     /**
-     * Returns the guarantees and anomalies with these names, or by default what the run has shown. Whether a lost record
-     * had been read depends on timing, so the default has {@code durability} in place of the kinds of loss. A broken
-     * invariant can recur without its consequences, so it counts only if there is no other violation. Without any
-     * violation, the default is the allowed loss or the allowed duplicates.
+     * Returns the guarantees and anomalies with these names, or by default what the run has shown. Whether a lost
+     * record had been read depends on timing, so the default has {@code durability} in place of the kinds of loss. A
+     * broken invariant can recur without its consequences, so it counts only if there is no other violation. Without
+     * any violation, the default is the allowed loss or the allowed duplicates.
      *
      * @throws UsageException if the run lacks one of them
      */

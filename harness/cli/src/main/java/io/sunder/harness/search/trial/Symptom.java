@@ -64,7 +64,9 @@ public final class Symptom {
                 result -> symptoms.stream().anyMatch(symptom -> symptom.test.test(result)));
     }
 
-    /** Returns the symptom of a new violation, or of a recognized bug, with the anomaly and the cause of a signature. */
+    /**
+     * Returns the symptom of a new violation, or of a recognized bug, with the anomaly and the cause of a signature.
+     */
     public static Symptom of(Signature signature) {
         return new Symptom(
                 signature.anomaly().json(),
@@ -79,7 +81,9 @@ public final class Symptom {
         return new Symptom("the verdict " + outcome.json(), result -> result.status() == Status.of(outcome.json()));
     }
 
-    /** Returns this symptom, but not shown by a result in which one of the anomalies of {@code hit} has another cause. */
+    /**
+     * Returns this symptom, but not shown by a result in which one of the anomalies of {@code hit} has another cause.
+     */
     public Symptom withCausesOf(TrialResult hit) {
         List<Signature> known = signatures(hit).toList();
         Predicate<Signature> otherCause =
@@ -102,8 +106,8 @@ public final class Symptom {
     }
 
     /**
-     * Returns whether a result shows that its target has or lacks the symptom. A run with an unknown verdict, or in which a
-     * node exited by itself, may never have reached the faulty step.
+     * Returns whether a result shows that its target has or lacks the symptom. A run with an unknown verdict, or in
+     * which a node exited by itself, may never have reached the faulty step.
      */
     boolean isDecidedBy(TrialResult result) {
         return isShownBy(result)

@@ -85,8 +85,8 @@ public record TrialFindings(
     }
 
     /**
-     * Returns whether a group matches the baseline, or the reference has it too. A recognized bug that is more frequent than
-     * on the reference is not known, whatever the baseline says.
+     * Returns whether a group matches the baseline, or the reference has it too. A recognized bug that is more frequent
+     * than on the reference is not known, whatever the baseline says.
      */
     public boolean isKnown(ViolationGroup group) {
         boolean mayBeRegression =

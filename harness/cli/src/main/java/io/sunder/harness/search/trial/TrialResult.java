@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * @param expected the verdict that the scenario expects
  * @param violations the number of violations by anomaly name, the most severe anomaly first; empty unless invalid
  * @param liveness the findings about progress, other than violations
- * @param message one sentence that says what went wrong, and why; empty if the run is valid and nothing was lost or duplicated
+ * @param message one sentence that says what went wrong, and why; empty if the run is valid and nothing was lost or
+ *     duplicated
  * @param seconds the duration of the trial
  * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it

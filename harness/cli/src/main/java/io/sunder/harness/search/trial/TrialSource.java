@@ -10,7 +10,9 @@ public interface TrialSource extends AutoCloseable {
     /** Returns the executor for the trials of this source. */
     TrialExecutor executor();
 
-    /** Receives the result of a trial, on the job's thread. Not called for a trial that was stopped without a result. */
+    /**
+     * Receives the result of a trial, on the job's thread. Not called for a trial that was stopped without a result.
+     */
     void completed(Trial trial, TrialResult result) throws InterruptedException;
 
     /** Releases the job's resources, such as a reused cluster. Called on the job's thread, also after an exception. */

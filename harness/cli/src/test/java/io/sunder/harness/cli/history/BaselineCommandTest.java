@@ -30,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The commands with a baseline. The real commands create the campaigns with a budget of zero; the tests add results. */
+/**
+ * The commands with a baseline. The real commands create the campaigns with a budget of zero; the tests add results.
+ */
 class BaselineCommandTest {
     private static final String CAMPAIGN = "campaign quickstart --seeds 1..2 --budget 0s --folder ~night";
 

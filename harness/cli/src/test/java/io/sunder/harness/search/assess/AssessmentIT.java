@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Assesses configurations with one weakness each, in simulation. {@code -Dsunder.assess.seeds=N} sets the number of seeds. */
+/**
+ * Assesses configurations with one weakness each, in simulation. {@code -Dsunder.assess.seeds=N} sets the number of
+ * seeds.
+ */
 class AssessmentIT {
 
     private static final String SOUND = "default.replication.factor=3\nmin.insync.replicas=2\n";
@@ -43,7 +46,9 @@ class AssessmentIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /** A configuration, the failure that exposes it with a loss or else a lasting outage, and the start of its advice. */
+    /**
+     * A configuration, the failure that exposes it with a loss or else a lasting outage, and the start of its advice.
+     */
     private record Weakness(String name, List<String> files, String failure, boolean loses, String advice) {
         @Override
         public String toString() {
@@ -137,7 +142,8 @@ class AssessmentIT {
     void aLossFailsTheAssessmentInAllItsSummaries() throws IOException, InterruptedException {
         AssessmentReport report = assess(ACKS_1.files, ACKS_1.failure, Set.of(), 1);
 
-        assertThat(report.headline()).isEqualTo("1 of 1 failure lost acknowledged records; none may be lost in leader-crash");
+        assertThat(report.headline())
+                .isEqualTo("1 of 1 failure lost acknowledged records; none may be lost in leader-crash");
         assertThat(report.cures())
                 .singleElement()
                 .asString()

@@ -28,7 +28,10 @@ class PointSequenceTest {
     private final Map<CrashPoint, Phase> phases = new HashMap<>();
     private int inputs;
 
-    /** Adds the effects of each of some inputs. Each is an instance and a name, such as {@code 1commit} or {@code 1db@7}. */
+    /**
+     * Adds the effects of each of some inputs. Each is an instance and a name, such as {@code 1commit} or
+     * {@code 1db@7}.
+     */
     private void add(Phase phase, String cycle) {
         for (int i = 0; i < INPUTS; i++) {
             inputs++;

@@ -256,7 +256,9 @@ class HuntTest {
                 .hasSizeLessThan(executed.get(0).partitions().size());
     }
 
-    /** Omits the runs that shrink partitions and settings. Each has its own cluster, and therefore needs no new topic. */
+    /**
+     * Omits the runs that shrink partitions and settings. Each has its own cluster, and therefore needs no new topic.
+     */
     private List<Scenario> onSharedCluster() {
         return executed.stream()
                 .takeWhile(scenario -> !scenario.topics().get(0).name().equals(EpisodeGenerator.DEFAULT_TOPIC))

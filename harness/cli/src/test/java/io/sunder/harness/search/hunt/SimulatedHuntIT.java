@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A simulated hunt finds a planted defect and shrinks it. Results end the hunt, so the machine's speed is irrelevant. */
+/**
+ * A simulated hunt finds a planted defect and shrinks it. Results end the hunt, so the machine's speed is irrelevant.
+ */
 @Tag("ci")
 class SimulatedHuntIT {
     private static final long SEED = 1;

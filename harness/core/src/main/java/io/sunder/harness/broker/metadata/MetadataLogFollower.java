@@ -142,8 +142,8 @@ public final class MetadataLogFollower implements AutoCloseable {
     }
 
     /**
-     * Describes the leader if its log is exactly what the polls have read, so that it must use the last voter set in it.
-     * Returns one description for each epoch and voter set.
+     * Describes the leader if its log is exactly what the polls have read, so that it must use the last voter set in
+     * it. Returns one description for each epoch and voter set.
      */
     public Optional<QuorumDescription> describeLeader() {
         if (caughtUpWith.isEmpty()) {

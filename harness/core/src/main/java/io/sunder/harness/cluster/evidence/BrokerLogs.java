@@ -1,22 +1,18 @@
 package io.sunder.harness.cluster.evidence;
 
-import io.sunder.histories.verdict.GuaranteeText;
-import java.util.concurrent.TimeUnit;
-import java.util.OptionalLong;
 import io.sunder.harness.broker.LogPatterns;
 import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.GuaranteeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -27,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -45,9 +43,13 @@ public final class BrokerLogs {
 
     private static final int DETECTION_LINES = 1_000;
 
-    /** A warning before a truncation, or a leader's request to shrink the ISR. Of the first two groups, one is the partition. */
-    private static final Pattern HIGH_WATERMARK = Pattern.compile("(?:Truncating (\\S+) to offset \\d+ below high watermark "
-            + "|\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: )(\\d{1,18})");
+    /**
+     * A warning before a truncation, or a leader's request to shrink the ISR. Of the first two groups, one is the
+     * partition.
+     */
+    private static final Pattern HIGH_WATERMARK =
+            Pattern.compile("(?:Truncating (\\S+) to offset \\d+ below high watermark "
+                    + "|\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: )(\\d{1,18})");
 
     /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
     private static final Pattern DAMAGED_SEGMENT = Pattern.compile(
@@ -105,7 +107,9 @@ public final class BrokerLogs {
         try (BufferedReader in = open(file)) {
             List<String> first = in.lines().limit(DETECTION_LINES).toList();
             return first.isEmpty()
-                    || first.stream().anyMatch(line -> TimedLine.parse(line, ZoneOffset.UTC).isPresent());
+                    || first.stream()
+                            .anyMatch(line ->
+                                    TimedLine.parse(line, ZoneOffset.UTC).isPresent());
         } catch (IOException | UncheckedIOException e) {
             return false; // reading it as a history reports the error
         }
@@ -170,7 +174,9 @@ public final class BrokerLogs {
         Matcher damage = DAMAGED_SEGMENT.matcher(text);
         if (watermark.find()) {
             OptionalLong offset = OptionalLong.of(Long.parseLong(watermark.group(3)));
-            add(watermark.group(watermark.group(1) != null ? 1 : 2), new LoggedChange.AppliedState(node, nanos, -1, offset, false));
+            add(
+                    watermark.group(watermark.group(1) != null ? 1 : 2),
+                    new LoggedChange.AppliedState(node, nanos, -1, offset, false));
         } else if (damage.find()) {
             long offset = Long.parseLong(damage.group(2));
             add(damage.group(1), new LoggedChange.Truncated(node, nanos, offset, OptionalLong.empty(), true));
@@ -182,13 +188,16 @@ public final class BrokerLogs {
         parsedChanges++;
     }
 
-    /** Returns the offsets that logs have lost: those that had been committed first, those of internal topics last, and otherwise by time. */
+    /**
+     * Returns the offsets that logs have lost: those that had been committed first, those of internal topics last, and
+     * otherwise by time.
+     */
     public List<LoggedRemoval> removals() {
         return changes.keySet().stream()
                 .flatMap(name -> LoggedRemovals.of(name, start.orElseThrow(), changes(name)).stream())
                 .sorted(Comparator.comparing((LoggedRemoval removal) -> removal.committed() == 0)
                         .thenComparing(removal -> removal.partition().startsWith("__"))
-.thenComparing(LoggedRemoval::time)
+                        .thenComparing(LoggedRemoval::time)
                         .thenComparing(LoggedRemoval::partition))
                 .toList();
     }
@@ -199,12 +208,15 @@ public final class BrokerLogs {
         if (all.isEmpty()) {
             return "the logs show no truncation, which does not prove that no record was lost";
         }
-        return all.get(0).describe() + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
+        return all.get(0).describe()
+                + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
     }
 
     /** Returns a clause for each file that has no known line, such as a rotated file of a quiet hour. */
     public List<String> notes() {
-        return skippedFiles.stream().map(file -> file + " has no election, ISR change or truncation").toList();
+        return skippedFiles.stream()
+                .map(file -> file + " has no election, ISR change or truncation")
+                .toList();
     }
 
     /** Returns the wall-clock time at time 0, or empty if there are no logs and it is unknown. */

@@ -54,7 +54,8 @@ public record LoggedRemoval(
     private String describeHighWatermark() {
         return committed() == 0
                 ? "none is known to have been below its high watermark"
-                : String.format(Locale.ROOT, "%,d %s below its high watermark", committed(), committed() == 1 ? "was" : "were");
+                : String.format(
+                        Locale.ROOT, "%,d %s below its high watermark", committed(), committed() == 1 ? "was" : "were");
     }
 
     /** Says when it happened, and after which election. */
@@ -63,7 +64,9 @@ public record LoggedRemoval(
             return "at " + time + ", when it started with a damaged segment";
         }
         return "at " + time
-                + election.map(leader -> (way == Way.TRUNCATION ? ", after broker " + leader.broker() + " had become leader" : ",")
+                + election.map(leader -> (way == Way.TRUNCATION
+                                        ? ", after broker " + leader.broker() + " had become leader"
+                                        : ",")
                                 + " in epoch " + leader.epoch() + ", with log end offset " + leader.logEnd())
                         .orElse("; the logs lack the election, which is in the new leader's state-change.log");
     }

@@ -16,12 +16,15 @@ import java.util.OptionalLong;
 /**
  * Finds the offsets that the replicas of one partition have lost, in the changes that their brokers logged.
  *
- * <p>A broker logs its log end offset and its high watermark only when its role changes, and warns if it truncates below
- * the latter. A high watermark falls only in a truncation, so the last logged one is a lower bound. Each broker's lines
- * are in order, but the brokers' clocks may differ. A truncation is therefore matched with its election by the epoch.
+ * <p>A broker logs its log end offset and its high watermark only when its role changes, and warns if it truncates
+ * below the latter. A high watermark falls only in a truncation, so the last logged one is a lower bound. Each broker's
+ * lines are in order, but the brokers' clocks may differ. A truncation is therefore matched with its election by the
+ * epoch.
  */
 final class LoggedRemovals {
-    /** A follower truncates in its first fetch. After this time, it may have fetched more than its role change shows. */
+    /**
+     * A follower truncates in its first fetch. After this time, it may have fetched more than its role change shows.
+     */
     private static final long FIRST_FETCH_NANOS = 60_000_000_000L;
 
     private final String partition;
@@ -34,7 +37,10 @@ final class LoggedRemovals {
     private final Map<Integer, RoleChange> untruncated = new HashMap<>();
     private final Map<Integer, Long> highWatermarks = new HashMap<>();
 
-    /** The highest high watermark that any broker logged, unless its loss has been reported, and the epoch of that broker. */
+    /**
+     * The highest high watermark that any broker logged, unless its loss has been reported, and the epoch of that
+     * broker.
+     */
     private long committedOffset;
 
     private long committedEpoch;
@@ -55,8 +61,9 @@ final class LoggedRemovals {
      * @param start the wall-clock time at which the times of the changes are zero
      */
     static List<LoggedRemoval> of(String partition, Instant start, List<LoggedChange> changes) {
-        List<LoggedChange> byTime =
-                changes.stream().sorted(Comparator.comparingLong(LoggedChange::time)).toList();
+        List<LoggedChange> byTime = changes.stream()
+                .sorted(Comparator.comparingLong(LoggedChange::time))
+                .toList();
         LoggedRemovals finder = new LoggedRemovals(partition, start, byTime);
         for (LoggedChange change : byTime) {
             if (change instanceof RoleChange role) {
@@ -95,7 +102,11 @@ final class LoggedRemovals {
         long to = cut.truncatedTo();
         OptionalLong end = cut.logEnd();
         RoleChange before = untruncated.remove(cut.broker());
-        if (end.isEmpty() && !cut.recovery() && before != null && before.logEnd() > to && cut.time() - before.time() < FIRST_FETCH_NANOS) {
+        if (end.isEmpty()
+                && !cut.recovery()
+                && before != null
+                && before.logEnd() > to
+                && cut.time() - before.time() < FIRST_FETCH_NANOS) {
             end = OptionalLong.of(before.logEnd());
         }
         Long highWatermark = highWatermarks.get(cut.broker());
@@ -122,7 +133,11 @@ final class LoggedRemovals {
     }
 
     private void add(
-            LoggedChange change, long first, OptionalLong end, OptionalLong highWatermark, Optional<RoleChange> election) {
+            LoggedChange change,
+            long first,
+            OptionalLong end,
+            OptionalLong highWatermark,
+            Optional<RoleChange> election) {
         removals.add(new LoggedRemoval(
                 partition,
                 change.broker(),
@@ -130,7 +145,9 @@ final class LoggedRemovals {
                 first,
                 end,
                 highWatermark,
-                change instanceof LoggedChange.Truncated cut ? (cut.recovery() ? Way.RECOVERY : Way.TRUNCATION) : Way.ELECTION,
+                change instanceof LoggedChange.Truncated cut
+                        ? (cut.recovery() ? Way.RECOVERY : Way.TRUNCATION)
+                        : Way.ELECTION,
                 election));
     }
 }

@@ -38,8 +38,8 @@ record RemoteSegments(List<Path> files) {
 
     /**
      * Passes on the batches that precede a replica's local log, in offset order. Successive leaders upload overlapping
-     * segments, and after an unclean election different records for one offset. So, as in a broker, the replica's leader
-     * epochs select the batches.
+     * segments, and after an unclean election different records for one offset. So, as in a broker, the replica's
+     * leader epochs select the batches.
      */
     void forEachBelow(long localStartOffset, List<EpochStart> epochs, Consumer<RecordBatch> action) throws IOException {
         long nextOffset = 0;

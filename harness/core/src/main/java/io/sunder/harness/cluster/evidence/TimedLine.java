@@ -52,7 +52,9 @@ record TimedLine(Instant time, String text) {
         return Optional.of(new TimedLine(local.atZone(own).toInstant(), line.substring(stamp.end())));
     }
 
-    /** Knows Log4j's JsonLayout, its templates for ECS, Logstash and GELF, and the files of Docker's json-file driver. */
+    /**
+     * Knows Log4j's JsonLayout, its templates for ECS, Logstash and GELF, and the files of Docker's json-file driver.
+     */
     private static Optional<TimedLine> ofJson(String text, ZoneId zone) {
         JsonNode entry;
         try {
@@ -72,7 +74,8 @@ record TimedLine(Instant time, String text) {
         JsonNode instant = entry.path("instant");
         if (instant.path("epochSecond").isInt() || instant.path("epochSecond").isLong()) {
             return Optional.of(Instant.ofEpochSecond(
-                    instant.path("epochSecond").asLong(), instant.path("nanoOfSecond").asInt(0)));
+                    instant.path("epochSecond").asLong(),
+                    instant.path("nanoOfSecond").asInt(0)));
         }
         Optional<Instant> written = string(entry, "@timestamp", "timestamp", "time", "ts")
                 .flatMap(stamp -> ofText(stamp + " ", zone))
@@ -89,6 +92,10 @@ record TimedLine(Instant time, String text) {
     }
 
     private static Optional<String> string(JsonNode entry, String... names) {
-        return Stream.of(names).map(entry::path).filter(JsonNode::isString).map(JsonNode::asString).findFirst();
+        return Stream.of(names)
+                .map(entry::path)
+                .filter(JsonNode::isString)
+                .map(JsonNode::asString)
+                .findFirst();
     }
 }

@@ -117,7 +117,10 @@ public record BaselineEntry(
         return WORD.matcher(part).results().count() < 3 ? error.equals(part) : error.contains(part);
     }
 
-    /** Returns whether this bug is expected in a scenario, in every version that the faulty node may have run at the time. */
+    /**
+     * Returns whether this bug is expected in a scenario, in every version that the faulty node may have run at the
+     * time.
+     */
     boolean appliesTo(Signature signature, String scenarioName, Optional<Provenance> tested) {
         if (tested.isEmpty() || !scenario.map(scenarioName::equals).orElse(true)) {
             return false;

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /**
  * The versions of a program that have a bug.
  *
- * @param text {@code any}, a version, or an inclusive range such as {@code 3.9.0..4.4.0}, {@code 4.0..} or {@code ..3.9}.
- *     A bound such as {@code 3.9} stands for all versions that start with it.
+ * @param text {@code any}, a version, or an inclusive range such as {@code 3.9.0..4.4.0}, {@code 4.0..} or
+ *     {@code ..3.9}. A bound such as {@code 3.9} stands for all versions that start with it.
  */
 public record VersionRange(String text) {
     /** Also contains the version of a program that reports none. */
@@ -34,7 +34,9 @@ public record VersionRange(String text) {
         }
     }
 
-    /** Returns the range of one version, without a suffix such as {@code -SNAPSHOT}; {@link #ANY} if it has no number. */
+    /**
+     * Returns the range of one version, without a suffix such as {@code -SNAPSHOT}; {@link #ANY} if it has no number.
+     */
     static VersionRange of(Optional<String> version) {
         return numbers(version).map(VersionRange::new).orElse(ANY);
     }

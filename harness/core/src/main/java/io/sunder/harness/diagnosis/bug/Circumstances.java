@@ -35,7 +35,10 @@ public final class Circumstances {
 
     private Circumstances() {}
 
-    /** Returns the circumstances of a violation. A fault counts if it obeys {@linkplain BugOccurrence#covers the rule of bugs}. */
+    /**
+     * Returns the circumstances of a violation. A fault counts if it obeys
+     * {@linkplain BugOccurrence#covers the rule of bugs}.
+     */
     public static Set<Fact> of(Violation violation, ViolatedRun run) {
         // A stall is proved by events after the last heal, so any earlier fault may have caused it.
         boolean stall =
@@ -79,7 +82,10 @@ public final class Circumstances {
         }
     }
 
-    /** Returns a modifiable set, with {@link Fact#AFTER_UPGRADE} if a node, or any if none is given, may have been switched by an event. */
+    /**
+     * Returns a modifiable set, with {@link Fact#AFTER_UPGRADE} if a node, or any if none is given, may have been
+     * switched by an event.
+     */
     public static Set<Fact> ofUpgrades(HistoryIndex history, OptionalInt node, long event) {
         boolean upgraded = history.faults().all().stream()
                 .anyMatch(fault -> fault.kind().equals(UPGRADE)

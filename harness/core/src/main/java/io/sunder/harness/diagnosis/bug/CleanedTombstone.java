@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Recognizes {@code docs/findings/kafka-deleted-key-returns.md}, if the removal kept to {@code delete.retention.ms}. */
+/**
+ * Recognizes {@code docs/findings/kafka-deleted-key-returns.md}, if the removal kept to {@code delete.retention.ms}.
+ */
 final class CleanedTombstone implements Recognizer {
     @Override
     public KnownBug bug() {

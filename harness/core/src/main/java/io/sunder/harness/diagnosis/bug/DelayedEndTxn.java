@@ -39,7 +39,10 @@ final class DelayedEndTxn implements Recognizer {
                         BugOccurrence.at(violation, OptionalInt.empty(), transactions.invoked(transaction)));
     }
 
-    /** A record is skipped if an aborted transaction that consumed it was committed, and consumed again in the opposite case. */
+    /**
+     * A record is skipped if an aborted transaction that consumed it was committed, and consumed again in the opposite
+     * case.
+     */
     private static Stream<Integer> wronglyEnded(Violation violation, ViolatedRun run) {
         if (violation.kind() != LOST_PROCESSING && violation.kind() != TWICE_PROCESSED) {
             return TransactionMarkers.batchOf(violation, run).stream()

@@ -51,7 +51,10 @@ final class EndTxnRequests {
         return latest.containsKey(new ProducerEpoch(producerId, epoch));
     }
 
-    /** Returns whether a request with a marker's outcome was overtaken by a later one, and was pending between two events. */
+    /**
+     * Returns whether a request with a marker's outcome was overtaken by a later one, and was pending between two
+     * events.
+     */
     boolean wasOvertaken(DumpedBatch marker, long fromEvent, long toEvent, NodeIncarnations nodes) {
         var outcome = new Outcome(new ProducerEpoch(marker.producer(), marker.producerEpoch()), marker.commits());
         return overtaken.stream()

@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The cause of an application's violation, or a circumstance of any violation. A signature has a fact only if the evidence shows it. */
+/**
+ * The cause of an application's violation, or a circumstance of any violation. A signature has a fact only if the
+ * evidence shows it.
+ */
 public enum Fact {
     COMMIT_BEFORE_RESULT(
             "an instance committed the offset of an input, and ended before it had produced or stored the result"),

@@ -45,7 +45,8 @@ final class IsrReset {
     /**
      * Returns the offsets that the leader committed without a follower whose join was accepted.
      *
-     * @param fromProposal whether they count from the state on which the join was proposed, and not only from their commit
+     * @param fromProposal whether they count from the state on which the join was proposed, and not only from their
+     *     commit
      */
     Stream<BugOccurrence> explanations(String partition, boolean fromProposal) {
         return nextIsr.stream()
@@ -77,7 +78,9 @@ final class IsrReset {
         }
     }
 
-    /** A leader proposes a follower at the fetch that reaches the high watermark, but may send the request much later. */
+    /**
+     * A leader proposes a follower at the fetch that reaches the high watermark, but may send the request much later.
+     */
     void onFetch(TraceMessage request, FetchApi.Position position, long arrivalNanos) {
         if (request.toNode() == state.leader() && position.currentLeaderEpoch() >= state.leaderEpoch()) {
             // The broker may also lead later epochs, in which the follower keeps up.

@@ -71,7 +71,9 @@ final class MissedMarkers {
                 || (row != Records.NONE && mayReplace(missed.batch, row));
     }
 
-    /** With the wrong outcome, the follower's cleaner removes the transaction's records, or earlier ones of their keys. */
+    /**
+     * With the wrong outcome, the follower's cleaner removes the transaction's records, or earlier ones of their keys.
+     */
     private boolean isCleanedByFollower(MissedMarker missed, Violation violation, int row) {
         return row != Records.NONE
                 && violation.offset() <= missed.batch.lastOffset()
@@ -120,7 +122,9 @@ final class MissedMarkers {
                 .anyMatch(other -> partition.haveOneKey(row, other));
     }
 
-    /** The batch's own marker is the producer's next one in the trace, or lies before that at an offset that it lacks. */
+    /**
+     * The batch's own marker is the producer's next one in the trace, or lies before that at an offset that it lacks.
+     */
     private void findMissed(TracedBatch batch, long markerOffset) {
         log.holes().stream()
                 .filter(hole ->

@@ -12,8 +12,10 @@ import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Recognizes {@code docs/findings/kafka-recovery-deletes-log.md} in the log of a partition. Kafka logs the same message
- * for a segment that is really corrupt, so the disk must have been failing. */
+/**
+ * Recognizes {@code docs/findings/kafka-recovery-deletes-log.md} in the log of a partition. Kafka logs the same message
+ * for a segment that is really corrupt, so the disk must have been failing.
+ */
 final class RecoveryDeletesLog implements Recognizer {
     @Override
     public KnownBug bug() {

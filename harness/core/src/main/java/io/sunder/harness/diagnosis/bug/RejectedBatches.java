@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 /**
  * Finds the rejection that made an idempotent producer write a record twice, or out of order.
  *
- * <p>A producer whose oldest unacknowledged batch is rejected as out of order bumps its epoch, and resends that batch and
- * all later ones. The first batch of the new epoch is therefore the rejected one, and its place in the old epoch shows
- * why the leader rejected it.
+ * <p>A producer whose oldest unacknowledged batch is rejected as out of order bumps its epoch, and resends that batch
+ * and all later ones. The first batch of the new epoch is therefore the rejected one, and its place in the old epoch
+ * shows why the leader rejected it.
  */
 final class RejectedBatches {
     /** The number of batches per producer that a Kafka broker recognizes when they are retried. */
@@ -81,7 +81,9 @@ final class RejectedBatches {
                 .flatMap(one -> partition.batchOf(second).map(other -> new BatchPair(one, other)));
     }
 
-    /** Returns a record that its producer had sent before another and still had in flight, and that has a higher offset. */
+    /**
+     * Returns a record that its producer had sent before another and still had in flight, and that has a higher offset.
+     */
     private Optional<Integer> overtaken(int row) {
         long producer = partition.index().sendAttributes().producer(row);
         return IntStream.iterate(row - 1, other -> other >= 0, other -> other - 1)
@@ -123,7 +125,10 @@ final class RejectedBatches {
                 .findFirst();
     }
 
-    /** Returns whether the trace shows that a broker rejected the first batch of an epoch after it had received later ones. */
+    /**
+     * Returns whether the trace shows that a broker rejected the first batch of an epoch after it had received later
+     * ones.
+     */
     boolean wasFirstBatchSkipped(long producer, int producerEpoch, ViolatedRun run) {
         String name = TopicIncarnations.kafkaName(partition.index().name());
         return run.search(SkippedFirstBatches.class, SkippedFirstBatches::in)

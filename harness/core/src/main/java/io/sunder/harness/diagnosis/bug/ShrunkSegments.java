@@ -79,7 +79,9 @@ final class ShrunkSegments implements Recognizer {
                         .noneMatch(other -> other.beginIndex() < resize.beginIndex());
     }
 
-    /** Returns whether a follower has restarted since the size was restored, or lacks only records that were sent since. */
+    /**
+     * Returns whether a follower has restarted since the size was restored, or lacks only records that were sent since.
+     */
     private static boolean hasResumed(ReplicaStatus follower, RecordedFault resize, ViolatedPartition partition) {
         Records records = partition.records();
         long restoredEvent = resize.endEventOrNever();
@@ -104,7 +106,10 @@ final class ShrunkSegments implements Recognizer {
             return TraceSearch.run(trace, Deliveries::new, Deliveries::accept);
         }
 
-        /** Returns whether a follower has received records after a resize began, and has neither appended them nor fetched them again since its end. */
+        /**
+         * Returns whether a follower has received records after a resize began, and has neither appended them nor
+         * fetched them again since its end.
+         */
         boolean hasRefused(ReplicaStatus follower, PartitionStatus status, RecordedFault resize) {
             Delivery last = latest.get(new Replica(follower.node(), status.name()));
             return last != null

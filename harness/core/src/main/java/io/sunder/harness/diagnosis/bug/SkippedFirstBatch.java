@@ -49,7 +49,10 @@ final class SkippedFirstBatch implements Recognizer {
                         violation, OptionalInt.empty(), partition.records().invoked(row)));
     }
 
-    /** Returns whether the producer's batches in the log were all sent after the rejected one, and start above sequence 0. */
+    /**
+     * Returns whether the producer's batches in the log were all sent after the rejected one, and start above
+     * sequence 0.
+     */
     private static boolean startsWithLaterSends(RejectedBatches.Rejection rejection, ViolatedPartition partition) {
         Records records = partition.records();
         List<DumpedBatch> earlier = rejection.earlier();

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 final class TransactionMarkers {
     /** A batch, and the transaction of its records. */
     record TransactionalBatch(TransactionMarkers markers, DumpedBatch batch, int transaction) {
-        /** Returns whether its transaction has no marker in the partition, which had no leader while that transaction ended, before a violation. */
+        /**
+         * Returns whether its transaction has no marker in the partition, which had no leader while that transaction
+         * ended, before a violation.
+         */
         boolean lacksMarkerAfterOutage(Violation violation) {
             return next().map(later -> !later.isMarker() || markers.isOfLaterEpoch(later, batch))
                             .orElseGet(() -> markers.log.isCompleteAfter(batch) && markers.isOrphaned(batch))
@@ -80,7 +83,10 @@ final class TransactionMarkers {
                         .map(batch -> new TransactionalBatch(markers, batch, transaction)));
     }
 
-    /** Returns the transactions that consumed the offset of a violation. Their offsets share the outcome of their output. */
+    /**
+     * Returns the transactions that consumed the offset of a violation. Their offsets share the outcome of their
+     * output.
+     */
     static Stream<Integer> consumersOf(Violation violation, ViolatedRun run) {
         return run.partition(violation.subject()).index().groups().stream()
                 .flatMap(group -> group.consumptions().stream())
@@ -89,8 +95,9 @@ final class TransactionMarkers {
     }
 
     /**
-     * Returns whether a marker ends a transaction of a later producer epoch than that of a batch. The batch's own marker
-     * can have the next epoch, unless the producer itself has ended a transaction in that one with transaction version 1.
+     * Returns whether a marker ends a transaction of a later producer epoch than that of a batch. The batch's own
+     * marker can have the next epoch, unless the producer itself has ended a transaction in that one with transaction
+     * version 1.
      */
     private boolean isOfLaterEpoch(DumpedBatch marker, DumpedBatch batch) {
         int next = batch.producerEpoch() + 1;

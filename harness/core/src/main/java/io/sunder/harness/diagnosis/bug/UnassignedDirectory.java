@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Recognizes {@code docs/findings/kafka-unassigned-directory.md}, if it explains all misplaced replicas of a broker. */
+/**
+ * Recognizes {@code docs/findings/kafka-unassigned-directory.md}, if it explains all misplaced replicas of a broker.
+ */
 final class UnassignedDirectory implements Recognizer {
     @Override
     public KnownBug bug() {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The batches of a partition as the Produce messages in a trace show them. If a partition has no follower, the cleaner can
- * remove a batch that was never fetched, such as an aborted one behind the last stable offset.
+ * The batches of a partition as the Produce messages in a trace show them. If a partition has no follower, the cleaner
+ * can remove a batch that was never fetched, such as an aborted one behind the last stable offset.
  */
 final class AcknowledgedBatches {
     private final String partition;

@@ -45,7 +45,9 @@ public final class FinalLog {
                 .filter(batch -> offset <= batch.last());
     }
 
-    /** Returns the transactional batch with a value. The history may lack the offset of a record that was never visible. */
+    /**
+     * Returns the transactional batch with a value. The history may lack the offset of a record that was never visible.
+     */
     public Optional<DumpedBatch> withValue(String value) {
         return Optional.ofNullable(transactionalByValue.get(value));
     }

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Completes a dump with the batches that compaction or retention has removed or reduced, because the cause of a violation
- * may lie among them. The trace provides their headers, and the history their values.
+ * Completes a dump with the batches that compaction or retention has removed or reduced, because the cause of a
+ * violation may lie among them. The trace provides their headers, and the history their values.
  */
 public final class RestoredBatches {
     private RestoredBatches() {}

@@ -57,7 +57,9 @@ public final class TraceSearch {
             return next instanceof TraceMessage message && message.handling() == Handling.FORWARDED ? message : null;
         }
 
-        /** Returns the message that reaches its recipient with this entry: it is forwarded, or released after a hold. */
+        /**
+         * Returns the message that reaches its recipient with this entry: it is forwarded, or released after a hold.
+         */
         public Optional<TraceMessage> arrived() {
             return Optional.ofNullable(arrived);
         }
@@ -71,7 +73,10 @@ public final class TraceSearch {
             return Optional.ofNullable(request).filter(type::isInstance).map(type::cast);
         }
 
-        /** Translates Kafka's name of a partition to that of the history, which distinguishes the incarnations of a topic. */
+        /**
+         * Translates Kafka's name of a partition to that of the history, which distinguishes the incarnations of a
+         * topic.
+         */
         public String historyName(String partition) {
             return deletions.isEmpty()
                     ? partition

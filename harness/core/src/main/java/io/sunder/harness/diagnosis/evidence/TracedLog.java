@@ -159,7 +159,9 @@ public final class TracedLog {
         firstFetchNanos.putIfAbsent(first, timeNanos);
     }
 
-    /** Returns the batches that cannot be in one log with a batch, because leader epochs never decrease within a log. */
+    /**
+     * Returns the batches that cannot be in one log with a batch, because leader epochs never decrease within a log.
+     */
     private List<TracedBatch> contradicting(TracedBatch batch) {
         long from = at(batch.baseOffset()).map(TracedBatch::baseOffset).orElse(batch.baseOffset());
         List<TracedBatch> found = new ArrayList<>();

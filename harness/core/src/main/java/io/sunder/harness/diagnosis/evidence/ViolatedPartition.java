@@ -113,7 +113,9 @@ public record ViolatedPartition(
                 history.contract(index.name()).lifetimes().tombstoneMs());
     }
 
-    /** Returns whether a replica and the last leader differ at the offset of a violation or, if compacted, in its key. */
+    /**
+     * Returns whether a replica and the last leader differ at the offset of a violation or, if compacted, in its key.
+     */
     boolean differsFromLeader(int replica, Violation violation) {
         int row = rowOf(violation);
         boolean byKey = row != Records.NONE && history.contract(index.name()).cleanupPolicy() != CleanupPolicy.DELETE;

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The history, trace and replica dumps of a run with violations. Each search of the trace is made once, on first use. */
+/**
+ * The history, trace and replica dumps of a run with violations. Each search of the trace is made once, on first use.
+ */
 public final class ViolatedRun {
     private static final Logger LOG = LoggerFactory.getLogger(ViolatedRun.class);
 
@@ -180,8 +182,8 @@ public final class ViolatedRun {
     }
 
     /**
-     * Returns what a truncation explains: the offsets from its new end on that had been written before it. The replica is
-     * repaired for a violation once it has that offset again.
+     * Returns what a truncation explains: the offsets from its new end on that had been written before it. The replica
+     * is repaired for a violation once it has that offset again.
      */
     public BugOccurrence truncation(ReplicaReport cut, Violation violation, long lastOffset) {
         long repairedEvent = history().cluster().replicas().of(violation.subject()).stream()
@@ -199,8 +201,8 @@ public final class ViolatedRun {
     }
 
     /**
-     * Returns the event that first read another record in the place of a violation's record, or {@link EventIndex#NEVER}.
-     * The record was gone by then, although only the final read proves a loss.
+     * Returns the event that first read another record in the place of a violation's record, or
+     * {@link EventIndex#NEVER}. The record was gone by then, although only the final read proves a loss.
      */
     long replacedEvent(Violation violation) {
         if (!violation.hasRecord()) {

@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Gives the log cleaner and retention work in a topic until the heal: segments roll often, and any dirty segment is worth
- * cleaning. The topic's own policy decides what they remove. The witness is a replica that has removed records.
+ * Gives the log cleaner and retention work in a topic until the heal: segments roll often, and any dirty segment is
+ * worth cleaning. The topic's own policy decides what they remove. The witness is a replica that has removed records.
  *
  * @param topic a topic of the scenario, or an internal topic
  * @param segment the topic's {@code segment.ms} during the fault

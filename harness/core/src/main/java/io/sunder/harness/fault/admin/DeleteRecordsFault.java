@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Deletes the oldest records of a partition, or of every partition of a topic (KIP-107). The witness is that every log start
- * offset has moved, so the checker takes it as the end of the deletion. Nothing is left to heal.
+ * Deletes the oldest records of a partition, or of every partition of a topic (KIP-107). The witness is that every log
+ * start offset has moved, so the checker takes it as the end of the deletion. Nothing is left to heal.
  *
  * @param target the name of a topic if {@code wholeTopic}, and otherwise that of a partition
  * @param keep the number of offsets below the high watermark that are not deleted

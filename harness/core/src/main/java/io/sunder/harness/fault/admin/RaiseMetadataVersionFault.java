@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Raises the metadata version to the latest that the nodes support. The other features keep their levels, so the contract
- * stays the same. The witness is the controller's response, and the heal does nothing.
+ * Raises the metadata version to the latest that the nodes support. The other features keep their levels, so the
+ * contract stays the same. The witness is the controller's response, and the heal does nothing.
  */
 public record RaiseMetadataVersionFault() implements Fault {
     private static final String LATEST = "latest";

@@ -163,7 +163,9 @@ public final class DataDirectory {
         return bytes;
     }
 
-    /** Returns whether a path relative to the data directory is a segment of a topic, also one that is being cleaned. */
+    /**
+     * Returns whether a path relative to the data directory is a segment of a topic, also one that is being cleaned.
+     */
     static boolean holdsRecords(String file) {
         return !file.startsWith(METADATA + "/") && SEGMENT.matcher(file).matches();
     }

@@ -86,7 +86,9 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
         return new LinkFault(effect, direction, new Between(Optional.empty(), to));
     }
 
-    /** Returns the fault if it is a link fault. Only those have a direction, and can be active while the nodes start. */
+    /**
+     * Returns the fault if it is a link fault. Only those have a direction, and can be active while the nodes start.
+     */
     public static Optional<LinkFault> of(Fault fault) {
         return fault instanceof LinkFault link ? Optional.of(link) : Optional.empty();
     }

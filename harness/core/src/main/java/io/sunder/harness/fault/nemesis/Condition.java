@@ -314,7 +314,9 @@ public sealed interface Condition
         }
     }
 
-    /** All faults have been healed or skipped, except those that wait for this condition, directly or through others. */
+    /**
+     * All faults have been healed or skipped, except those that wait for this condition, directly or through others.
+     */
     record AllHealed() implements Condition {
         @Override
         public Map<String, Object> yaml() {

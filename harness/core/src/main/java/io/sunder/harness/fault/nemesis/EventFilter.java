@@ -74,7 +74,9 @@ public record EventFilter(Kind kind, String api, String error, String partition,
         return new EventFilter(Kind.RESPONSE, api, error, "", Map.of());
     }
 
-    /** Returns whether the events can occur only on links that TLS hides from the trace. Instances are not considered. */
+    /**
+     * Returns whether the events can occur only on links that TLS hides from the trace. Instances are not considered.
+     */
     public boolean isHiddenByTls(boolean ofClients, boolean ofBrokers) {
         Optional<ApiKeys> key = Stream.of(ApiKeys.values())
                 .filter(each -> each.name.equals(api))

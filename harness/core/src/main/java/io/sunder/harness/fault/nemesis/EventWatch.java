@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches an {@link EventCondition}. The trace's feed counts the events, and wakes the fault's thread. If the event is a
- * message that is still at its link, the link keeps it until this watch is closed.
+ * Watches an {@link EventCondition}. The trace's feed counts the events, and wakes the fault's thread. If the event is
+ * a message that is still at its link, the link keeps it until this watch is closed.
  */
 final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     private final EventCondition condition;
@@ -147,7 +147,10 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
         return fault.mapSelectors(selector -> selector.mapEventRoles(role -> Selector.of(List.of(node(role, draw)))));
     }
 
-    /** Without an event, a random broker is its sender and leader, and the next one its receiver and broker. An instance in the filter keeps its role. */
+    /**
+     * Without an event, a random broker is its sender and leader, and the next one its receiver and broker. An instance
+     * in the filter keeps its role.
+     */
     private int node(Role role, long draw) {
         ProtocolEvent found = event;
         if (timedOut || found == null) {

@@ -18,7 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** Kills, pauses or stops instances of the application. It has no effects, because it excuses nothing in the cluster. */
+/**
+ * Kills, pauses or stops instances of the application. It has no effects, because it excuses nothing in the cluster.
+ */
 class InstanceInjection implements Injection {
     /** The time for which the heal of a stop waits for the exit, before it kills the instance. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);

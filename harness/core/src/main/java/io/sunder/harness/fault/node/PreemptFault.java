@@ -24,7 +24,8 @@ import java.util.random.RandomGenerator;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * Raises the {@link Preemption} of nodes or instances until the heal, also across restarts. The witness counts the holds.
+ * Raises the {@link Preemption} of nodes or instances until the heal, also across restarts. The witness counts the
+ * holds.
  *
  * @param percent the share of all lock acquisitions and volatile accesses in the code at which threads are held
  * @param maxHold the maximum time of one hold

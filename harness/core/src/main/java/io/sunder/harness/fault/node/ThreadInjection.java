@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Interferes with the threads of simulated nodes or instances until the heal. The witness is the threads that had to wait. */
+/**
+ * Interferes with the threads of simulated nodes or instances until the heal. The witness is the threads that had to
+ * wait.
+ */
 abstract class ThreadInjection extends NodeInjection {
     private static final int MAX_LISTED_THREADS = 4;
 

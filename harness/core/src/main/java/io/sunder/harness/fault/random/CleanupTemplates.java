@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The faults of hunts that make brokers clean their logs, and that let a replica or a transaction marker fall behind. */
+/**
+ * The faults of hunts that make brokers clean their logs, and that let a replica or a transaction marker fall behind.
+ */
 final class CleanupTemplates {
     static final List<FaultTemplate> ALL = List.of(
             background("clean-topic", 100, CLEANED_TOPIC, d -> clean(d, d.topic(), Optional.empty())),

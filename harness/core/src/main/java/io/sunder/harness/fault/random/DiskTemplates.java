@@ -132,8 +132,8 @@ public final class DiskTemplates {
     }
 
     /**
-     * Restarts a broker whose log start offsets have moved. After the longer delay, the local segments of a tiered topic
-     * start beyond them, so that only the checkpoint has them.
+     * Restarts a broker whose log start offsets have moved. After the longer delay, the local segments of a tiered
+     * topic start beyond them, so that only the checkpoint has them.
      */
     private static FaultChain stopAfterDeletion(FaultDraw d) {
         return deletion(d)
@@ -142,7 +142,9 @@ public final class DiskTemplates {
                 .lasting(300);
     }
 
-    /** A deletion makes every replica rewrite its leader epoch checkpoint, without a new epoch that would force a flush. */
+    /**
+     * A deletion makes every replica rewrite its leader epoch checkpoint, without a new epoch that would force a flush.
+     */
     private static FaultChain powerLossAfterDeletion(FaultDraw d) {
         return deletion(d).and(new PowerLossFault(d.broker)).delayed(d.oneOf(20, 60, 150));
     }

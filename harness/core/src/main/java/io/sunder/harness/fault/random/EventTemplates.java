@@ -97,8 +97,8 @@ public final class EventTemplates {
     }
 
     /**
-     * Takes a follower out of the ISR, and fails it again while the request that adds it is on its way. Most holds outlast
-     * a restart. The follower often fetches nothing until the request has arrived.
+     * Takes a follower out of the ISR, and fails it again while the request that adds it is on its way. Most holds
+     * outlast a restart. The follower often fetches nothing until the request has arrived.
      */
     private static FaultChain lateIsrExpansion(FaultDraw d) {
         EventFilter expansion = EventFilter.of(Kind.ISR_EXPAND_REQUEST).with(BROKER, id(d.follower));
@@ -197,8 +197,8 @@ public final class EventTemplates {
     }
 
     /**
-     * Moves the transaction coordinator away and back while its markers are held. It does so only once, because a further
-     * move would load the state again, and repair it.
+     * Moves the transaction coordinator away and back while its markers are held. It does so only once, because a
+     * further move would load the state again, and repair it.
      */
     private static FaultChain coordinatorReturns(FaultDraw d) {
         Selector successor = new Selector.ByPartitionRole(Selector.PartitionRole.ISR_FOLLOWER, TXN_STATE);

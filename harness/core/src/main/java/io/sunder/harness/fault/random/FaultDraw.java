@@ -53,8 +53,8 @@ public final class FaultDraw extends RandomDraws {
     }
 
     /**
-     * Chooses brokers by id, in a cluster of the brokers 1 to 3. The only controller is chosen by its id too, so that it
-     * can be selected while it is down.
+     * Chooses brokers by id, in a cluster of the brokers 1 to 3. The only controller is chosen by its id too, so that
+     * it can be selected while it is down.
      *
      * @param topic a topic with a partition for each of the {@link #BROKER_ORDERS}, so that every broker has every role
      * @param episode the properties of the episode

@@ -34,7 +34,10 @@ final class OutageTemplates {
 
     private OutageTemplates() {}
 
-    /** In half of the chains, only the controller's successor can fence the broker. On combined nodes, it may be the broker's own. */
+    /**
+     * In half of the chains, only the controller's successor can fence the broker. On combined nodes, it may be the
+     * broker's own.
+     */
     private static FaultChain brokerOutage(FaultDraw d) {
         boolean failover = !d.has(COMBINED) && d.happens(0.5);
         FaultChain outage = FaultChain.of(

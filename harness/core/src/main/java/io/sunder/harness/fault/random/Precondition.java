@@ -33,7 +33,10 @@ public enum Precondition {
     CHECKPOINTS,
     /** Like {@link #CHECKPOINTS}, and on simulated disks, whose single operations can fail. */
     IO_ERRORS,
-    /** Sunder cannot read the target's metadata log, or it passes no link, so no fault can wait for an election or a change of an ISR. */
+    /**
+     * Sunder cannot read the target's metadata log, or it passes no link, so no fault can wait for an election or a
+     * change of an ISR.
+     */
     OPAQUE_METADATA,
 
     /** Faults of any template may wait for a protocol event. */

@@ -66,8 +66,8 @@ final class QuorumTemplates {
     }
 
     /**
-     * Lets a voter miss commits, fails the leader, and heals the voter once the others have noticed that. Without such a
-     * gap, a voter with a complete log wins before the lagging one asks for a vote.
+     * Lets a voter miss commits, fails the leader, and heals the voter once the others have noticed that. Without such
+     * a gap, a voter with a complete log wins before the lagging one asks for a vote.
      */
     private static FaultChain laggingVoterReturns(FaultDraw d) {
         return FaultChain.of(NetworkPartitionFault.isolate(STANDBY, blocked(d), false))

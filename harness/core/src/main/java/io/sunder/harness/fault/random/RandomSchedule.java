@@ -147,7 +147,9 @@ public final class RandomSchedule {
         }
     }
 
-    /** Returns an anchor for the first event from a time on. The application may never cause it, so the wait is bounded. */
+    /**
+     * Returns an anchor for the first event from a time on. The application may never cause it, so the wait is bounded.
+     */
     private Anchor atEvent(EventFilter event, Duration from) {
         Duration maxWait = min(MAX_EVENT_WAIT, latestStart.minus(from));
         EventCondition condition = new EventCondition(event, 1, Optional.empty(), Optional.of(maxWait));

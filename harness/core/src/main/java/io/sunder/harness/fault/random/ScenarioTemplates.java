@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The faults of a hunt on the user's scenario. They select nodes by role, so they fit any cluster. None destroys data or
- * changes a topic's settings, so the workload's guarantees must hold under all of them.
+ * The faults of a hunt on the user's scenario. They select nodes by role, so they fit any cluster. None destroys data
+ * or changes a topic's settings, so the workload's guarantees must hold under all of them.
  */
 public final class ScenarioTemplates {
     /** Exceeds the default of a consumer's {@code session.timeout.ms}, which is 45 s. */

@@ -119,7 +119,10 @@ public final class Console implements AutoCloseable {
         return this;
     }
 
-    /** Hides the {@linkplain #live status of a run}, as if another program shares the terminal, and returns this console. */
+    /**
+     * Hides the {@linkplain #live status of a run}, as if another program shares the terminal, and returns this
+     * console.
+     */
     public synchronized Console withoutLiveStatus() {
         showsLiveStatus = false;
         return this;
@@ -131,7 +134,9 @@ public final class Console implements AutoCloseable {
         return this;
     }
 
-    /** Passes the messages of {@link #note(String)} to a receiver instead of printing them, and returns this console. */
+    /**
+     * Passes the messages of {@link #note(String)} to a receiver instead of printing them, and returns this console.
+     */
     public synchronized Console withNotesTo(Consumer<String> receiver) {
         noteReceiver = Optional.of(receiver);
         return this;

@@ -29,7 +29,9 @@ public final class TerminalSummary {
         OPTIONAL
     }
 
-    /** A statement whose text starts in a column, and may take {@code maxRows} rows. The colour is that of its label. */
+    /**
+     * A statement whose text starts in a column, and may take {@code maxRows} rows. The colour is that of its label.
+     */
     private record Statement(Rank rank, String label, String text, Colour colour, int column, int maxRows) {}
 
     /** A path or a command. It is never wrapped or shortened, so that it can be copied. */

@@ -4,8 +4,8 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A syntax that is used in many places, and that a JSON Schema therefore defines once. If its values refer to something,
- * such as a node, the parser can look them up by this name; see {@link ParseErrors#check}.
+ * A syntax that is used in many places, and that a JSON Schema therefore defines once. If its values refer to
+ * something, such as a node, the parser can look them up by this name; see {@link ParseErrors#check}.
  */
 public record NamedSyntax(String name, Syntax syntax) implements Syntax {
     @Override

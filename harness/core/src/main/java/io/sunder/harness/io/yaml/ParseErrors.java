@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Collects the errors of one file so that they are reported together: those of its {@link Syntax}, and those found while
- * its parts are read. Callers replace an invalid part with a value that causes no follow-up errors.
+ * Collects the errors of one file so that they are reported together: those of its {@link Syntax}, and those found
+ * while its parts are read. Callers replace an invalid part with a value that causes no follow-up errors.
  */
 public final class ParseErrors {
     private final List<ScenarioException> malformed = new ArrayList<>();

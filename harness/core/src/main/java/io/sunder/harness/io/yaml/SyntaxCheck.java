@@ -44,7 +44,9 @@ public final class SyntaxCheck {
         return enclosingKeys;
     }
 
-    /** Returns the function that looks up a value of a {@link NamedSyntax}, such as a node, and throws if it is unknown. */
+    /**
+     * Returns the function that looks up a value of a {@link NamedSyntax}, such as a node, and throws if it is unknown.
+     */
     Optional<Consumer<YamlValue>> resolver(String name) {
         return Optional.ofNullable(resolvers.get(name));
     }

@@ -246,8 +246,8 @@ public final class YamlValue {
     }
 
     /**
-     * The entries of one mapping. A lookup applies the key's default, and throws a {@link ScenarioException} if the value
-     * violates the key's syntax. Looking up a key that the syntax lacks is a bug.
+     * The entries of one mapping. A lookup applies the key's default, and throws a {@link ScenarioException} if the
+     * value violates the key's syntax. Looking up a key that the syntax lacks is a bug.
      *
      * @param byKey the values as they are written, without defaults and unchecked
      */

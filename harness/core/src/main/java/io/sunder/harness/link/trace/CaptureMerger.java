@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Merges the events of several engines by time. Containers on one host share the kernel's monotonic clock, and an engine
- * reads it before it forwards a frame, so the merged order respects causality. The harness may have another clock; the
- * offset between the two is kept within the bounds that each poll gives.
+ * Merges the events of several engines by time. Containers on one host share the kernel's monotonic clock, and an
+ * engine reads it before it forwards a frame, so the merged order respects causality. The harness may have another
+ * clock; the offset between the two is kept within the bounds that each poll gives.
  *
  * <p>The events of an engine in the harness are converted with that offset. Its error is at most the time that the
- * fastest poll took in one direction, and a message between the two kinds of engine travels the same way. Not thread-safe.
+ * fastest poll took in one direction, and a message between the two kinds of engine travels the same way. Not
+ * thread-safe.
  */
 final class CaptureMerger {
     /** Receives the events in order. */

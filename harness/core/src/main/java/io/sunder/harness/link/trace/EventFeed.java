@@ -26,8 +26,8 @@ public final class EventFeed {
         boolean awaits(String api, boolean request);
 
         /**
-         * Handles the events of a message that has reached its link, and that is {@link #recorded} later. Only an engine
-         * in this process calls it.
+         * Handles the events of a message that has reached its link, and that is {@link #recorded} later. Only an
+         * engine in this process calls it.
          *
          * @return a future if the link must keep the message until that completes, with {@code DROPPED} if the link
          *     must then close the connection instead of delivering the message

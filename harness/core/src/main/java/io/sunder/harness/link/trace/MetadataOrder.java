@@ -18,10 +18,11 @@ import java.util.function.Consumer;
 /**
  * Places each change of the metadata before its effects. On a combined node, the broker applies a record as soon as its
  * own controller has committed it, and the links show that commit only later. So entries wait here until no change can
- * precede them any more. A change goes after the request that has caused it, and after the changes before it in the log.
+ * precede them any more. A change goes after the request that has caused it, and after the changes before it in the
+ * log.
  *
- * <p>For example, controller 1 sends an election to controller 2 (entry 10), which confirms it (11). Broker 1 serves as the
- * new leader (12), and only then does a response show the commit (13). The election is inserted after entry 10.
+ * <p>For example, controller 1 sends an election to controller 2 (entry 10), which confirms it (11). Broker 1 serves as
+ * the new leader (12), and only then does a response show the commit (13). The election is inserted after entry 10.
  */
 final class MetadataOrder {
     /** About two minutes of the default load. Only a quorum that commits nothing for so long lets more entries wait. */

@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.commons.io.output.CountingOutputStream;
 
-/** The trace file of one run. It ends at its size limit, before the disk is full, or at the first failure, so it is a prefix of the run. */
+/**
+ * The trace file of one run. It ends at its size limit, before the disk is full, or at the first failure, so it is a
+ * prefix of the run.
+ */
 final class TraceOutput {
     /** How much of the trace a killed harness can lose. */
     private static final long FLUSH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);

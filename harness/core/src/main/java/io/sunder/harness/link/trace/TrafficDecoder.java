@@ -148,7 +148,9 @@ final class TrafficDecoder {
         output = Optional.empty();
     }
 
-    /** Handles the next event. Its time and its count of events are lower bounds, so those of the last entry apply too. */
+    /**
+     * Handles the next event. Its time and its count of events are lower bounds, so those of the last entry apply too.
+     */
     void accept(CapturedEvent event, long connectionId, TraceRecorder.Route route, long nanos, long events) {
         timeNanos = Math.max(timeNanos, nanos);
         eventsBefore = Math.max(eventsBefore, events);

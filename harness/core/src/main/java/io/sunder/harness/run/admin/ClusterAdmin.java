@@ -98,7 +98,9 @@ public final class ClusterAdmin implements AutoCloseable {
         }
     }
 
-    /** Returns the start offsets that a share group has stored, or none if its coordinator does not respond promptly. */
+    /**
+     * Returns the start offsets that a share group has stored, or none if its coordinator does not respond promptly.
+     */
     Map<String, Long> shareStartOffsets(String group, List<String> partitions) {
         var spec = new ListShareGroupOffsetsSpec()
                 .topicPartitions(partitions.stream().map(PartitionNames::parse).toList());

@@ -208,7 +208,9 @@ public final class RunTopics {
         return created.getOrDefault(topic, Uuid.ZERO_UUID);
     }
 
-    /** Creates a topic again that {@link #delete} has deleted, and returns its new id. Can be repeated after a failure. */
+    /**
+     * Creates a topic again that {@link #delete} has deleted, and returns its new id. Can be repeated after a failure.
+     */
     public synchronized Uuid createAgain(TopicSpec topic, Uuid deletedId) throws InterruptedException {
         create(topic, false);
         if (id(topic.name()).equals(Uuid.ZERO_UUID)) {

@@ -96,7 +96,9 @@ record ApplicationDiagnosis(Scenario scenario, Application application, Supplier
         return (others.isEmpty() ? "" : "; it " + verb + " " + others) + missingTopics(activity);
     }
 
-    /** Returns a clause with the topics that the application asks for and that do not exist; empty if there are none. */
+    /**
+     * Returns a clause with the topics that the application asks for and that do not exist; empty if there are none.
+     */
     String missingTopics(Snapshot activity) {
         Set<String> existing = existingTopics.get();
         String missing = listed(

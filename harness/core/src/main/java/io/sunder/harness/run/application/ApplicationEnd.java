@@ -144,7 +144,10 @@ final class ApplicationEnd {
         return running.now().minus(advanced).compareTo(stallTimeout) >= 0;
     }
 
-    /** An application that commits rarely has finished all the same if it has fetched everything, and no result is missing. */
+    /**
+     * An application that commits rarely has finished all the same if it has fetched everything, and no result is
+     * missing.
+     */
     private Outcome stalled(Backlog backlog, boolean recovered, String state, Completeness complete)
             throws ListingException, InterruptedException {
         if (recovered && backlog.state() == State.UNCOMMITTED) {

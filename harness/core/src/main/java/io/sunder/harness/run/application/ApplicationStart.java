@@ -122,8 +122,8 @@ final class ApplicationStart {
     }
 
     /**
-     * Waits until the application has taken input and, for each output that has a result for each input, until the first
-     * has arrived.
+     * Waits until the application has taken input and, for each output that has a result for each input, until the
+     * first has arrived.
      */
     void awaitProcessing(Optional<InputSender> sender, ExpectedResults expected) throws InterruptedException {
         await(() -> diagnosis.notConsuming(activity()));

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results that follow from the input so far. They end the wait for the application; the checkers give the verdict. */
+/**
+ * The results that follow from the input so far. They end the wait for the application; the checkers give the verdict.
+ */
 final class ExpectedResults {
     private final RunningApplication running;
     private final ResultReader reader;
@@ -43,7 +45,10 @@ final class ExpectedResults {
         return running.input().get(record.number().orElseThrow()).orElseThrow();
     }
 
-    /** Returns the expected results of each output, unless only a fault-free run can tell them. Takes the input that was sent. */
+    /**
+     * Returns the expected results of each output, unless only a fault-free run can tell them. Takes the input that was
+     * sent.
+     */
     Map<Output, List<ApplicationResult>> derive(List<Numbered> sent) throws ListingException, InterruptedException {
         List<StoredRecord> written = written();
         List<Numbered> input =

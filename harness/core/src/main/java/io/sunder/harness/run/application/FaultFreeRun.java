@@ -86,7 +86,10 @@ final class FaultFreeRun {
         }
     }
 
-    /** The records are encoded again, because their bytes may refer to a service of the first run, such as a schema registry. */
+    /**
+     * The records are encoded again, because their bytes may refer to a service of the first run, such as a schema
+     * registry.
+     */
     private static void write(List<StoredRecord> input, RunningApplication running) throws InterruptedException {
         List<Encoded> encoded = new InputFeed(running)
                 .encode(input.stream()

@@ -16,7 +16,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Sends the input of an application that does not read it from a topic, one at a time, and records each outcome. Thread-safe. */
+/**
+ * Sends the input of an application that does not read it from a topic, one at a time, and records each outcome.
+ * Thread-safe.
+ */
 final class InputSender implements AutoCloseable {
     /** Limits the history while the application is down. */
     private static final Duration FAILURE_BACKOFF = Duration.ofMillis(100);
@@ -113,7 +116,9 @@ final class InputSender implements AutoCloseable {
         return true;
     }
 
-    /** Returns in their order the acknowledged inputs, and those with an unknown outcome whose number is among some ids. */
+    /**
+     * Returns in their order the acknowledged inputs, and those with an unknown outcome whose number is among some ids.
+     */
     List<Numbered> accepted(Set<String> withResult) {
         return sent.stream()
                 .filter(one -> one.state == SendState.ACKNOWLEDGED
@@ -142,8 +147,8 @@ final class InputSender implements AutoCloseable {
     }
 
     /**
-     * Takes an id that no response had for that of an input whose response was lost. Each of those may have been given one
-     * id. While inputs are being sent, a response may still bring it.
+     * Takes an id that no response had for that of an input whose response was lost. Each of those may have been given
+     * one id. While inputs are being sent, a response may still bring it.
      */
     Optional<Long> adopt(String id) {
         Optional<Long> number = isFinished() ? Optional.ofNullable(withoutResponse.poll()) : Optional.empty();

@@ -1,6 +1,9 @@
 package io.sunder.harness.run.application;
 
-/** Thrown if a command of the user fails, or records cannot be read. Unless it is {@code permanent}, a later attempt may succeed. */
+/**
+ * Thrown if a command of the user fails, or records cannot be read. Unless it is {@code permanent}, a later attempt may
+ * succeed.
+ */
 final class ListingException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -116,8 +116,8 @@ final class ResultReader {
     }
 
     /**
-     * A command can fail without saying so in its status. A fault may have removed results that it has listed before, but
-     * hardly all of them, and not with an error message.
+     * A command can fail without saying so in its status. A fault may have removed results that it has listed before,
+     * but hardly all of them, and not with an error message.
      */
     private void requireNotShrunk(Listing listing, ShellCommand command) throws ListingException {
         Set<String> earlier = listedEarlier.getOrDefault(listing.output, Set.of());

@@ -12,7 +12,10 @@ final class ResultWait {
     /** The time for which results may follow the fetch or the send of their input. Kafka Connect flushes every 60 s. */
     private static final Duration AFTER_FETCH = Duration.ofSeconds(75);
 
-    /** By default, results must stay complete for this fraction of the time, because duplicates may still be on their way. */
+    /**
+     * By default, results must stay complete for this fraction of the time, because duplicates may still be on their
+     * way.
+     */
     private static final int COMPLETE_DIVISOR = 5;
 
     private final Optional<Duration> settle;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * A report that repeats its predecessor proves only how long a state has lasted, so the last repetition stands for all.
  * It is recorded just before the change that ends the state, with its own {@code as-of}.
  *
- * <p>Two kinds of repetition are evidence at once: the first after a {@link #confirmAll}, and that of a replica whose log
- * ends before one that has grown since. Not thread-safe.
+ * <p>Two kinds of repetition are evidence at once: the first after a {@link #confirmAll}, and that of a replica whose
+ * log ends before one that has grown since. Not thread-safe.
  */
 final class ChangedReports {
     /** The brokers' metadata, the controller or one replica, for one partition. */

@@ -103,8 +103,8 @@ public final class ControllerObserver implements AutoCloseable {
     }
 
     /**
-     * Returns the reports of each observer event for an update. A state that is new in this update has no {@code as-of},
-     * because it may have been committed after the poll started.
+     * Returns the reports of each observer event for an update. A state that is new in this update has no
+     * {@code as-of}, because it may have been committed after the poll started.
      */
     static List<Map<PartitionName, PartitionReport>> events(
             Update update, long asOfEvent, Predicate<String> watchedTopics) {

@@ -52,8 +52,9 @@ public final class InternalTopics {
     }
 
     /**
-     * Returns the topic that a broker with this configuration creates. The offsets topic inherits the broker's defaults.
-     * The transaction log has its own minimum ISR and no unclean elections (TransactionStateManager in Kafka).
+     * Returns the topic that a broker with this configuration creates. The offsets topic inherits the broker's
+     * defaults. The transaction log has its own minimum ISR and no unclean elections (TransactionStateManager in
+     * Kafka).
      */
     public static Optional<TopicSpec> toBeCreated(String name, Map<String, String> broker) {
         return switch (name) {

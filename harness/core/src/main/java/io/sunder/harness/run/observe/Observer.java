@@ -227,7 +227,10 @@ public final class Observer implements AutoCloseable {
         return response != null && response.nanos() - nanos >= 0;
     }
 
-    /** Returns the end offset last served to a client. It is polled if the recovery criterion needs it, and otherwise requested. */
+    /**
+     * Returns the end offset last served to a client. It is polled if the recovery criterion needs it, and otherwise
+     * requested.
+     */
     public OptionalLong servedEndOffset(String partition) {
         if (recoveryCriterion != Target.RecoveryCriterion.SERVES) {
             Map<String, Long> served = new HashMap<>();

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Ends a run if a link engine or the real Toxiproxy dies. The cluster then looks unavailable, which is not its fault, so the
- * history ends at once.
+ * Ends a run if a link engine or the real Toxiproxy dies. The cluster then looks unavailable, which is not its fault,
+ * so the history ends at once.
  */
 public final class ProxyWatch {
     private static final Duration INTERVAL = Duration.ofSeconds(1);

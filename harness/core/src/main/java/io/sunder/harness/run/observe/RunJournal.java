@@ -121,7 +121,9 @@ public final class RunJournal implements AutoCloseable {
         }
     }
 
-    /** Records the changes in reports on partitions, under their names in the history. Called several times a second. */
+    /**
+     * Records the changes in reports on partitions, under their names in the history. Called several times a second.
+     */
     public synchronized void observed(Source source, Map<PartitionName, PartitionReport> reports) {
         if (nanos() - confirmedNanos >= Math.max(CONFIRMATION_NANOS, changes.size() * NANOS_PER_CONFIRMED_STATE)) {
             confirmStates();

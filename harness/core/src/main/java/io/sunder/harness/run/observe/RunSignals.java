@@ -12,7 +12,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** Supplies the values that fault triggers wait for: acknowledged records, follower lag and protocol events. Thread-safe. */
+/**
+ * Supplies the values that fault triggers wait for: acknowledged records, follower lag and protocol events.
+ * Thread-safe.
+ */
 public final class RunSignals implements RunProgress, AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(300);
 

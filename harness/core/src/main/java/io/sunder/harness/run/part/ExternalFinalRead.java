@@ -82,7 +82,8 @@ public final class ExternalFinalRead {
     }
 
     /**
-     * Reads every partition in which the trace shows an acknowledged write, unless only the workload writes to its topic.
+     * Reads every partition in which the trace shows an acknowledged write, unless only the workload writes to its
+     * topic.
      *
      * @param required see {@link ExternalRead#required}
      */

@@ -118,7 +118,10 @@ public final class MetadataWorkload implements AutoCloseable {
             }
         }
 
-        /** Ends the workload once every node has a new write. The last read of each broker then covers all earlier writes. */
+        /**
+         * Ends the workload once every node has a new write. The last read of each broker then covers all earlier
+         * writes.
+         */
         @Override
         public void afterHeal(ActiveRun run) throws InterruptedException {
             duringOutage(Set.of());
@@ -194,8 +197,8 @@ public final class MetadataWorkload implements AutoCloseable {
     }
 
     /**
-     * Every write creates a key. A controller acknowledges a request that changes nothing without a commit, so a deposed
-     * leader would acknowledge the deletion of a key that it has not heard of.
+     * Every write creates a key. A controller acknowledges a request that changes nothing without a commit, so a
+     * deposed leader would acknowledge the deletion of a key that it has not heard of.
      */
     private void write(int leader, int count) {
         int first = nextKey.getAndAdd(count);

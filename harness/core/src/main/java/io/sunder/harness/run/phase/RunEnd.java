@@ -112,8 +112,8 @@ final class RunEnd {
 
     /**
      * Heals all faults except those with {@code until: recovered}, if there are any. Then waits until the rest of the
-     * cluster has recovered, the parts have their evidence and, if every partition can be written, the cluster has served every
-     * client. Otherwise a restart would hide an outage that the cluster should have ended by itself.
+     * cluster has recovered, the parts have their evidence and, if every partition can be written, the cluster has
+     * served every client. Otherwise a restart would hide an outage that the cluster should have ended by itself.
      *
      * @param writable whether every partition that the clients need has enough replicas in sync
      */

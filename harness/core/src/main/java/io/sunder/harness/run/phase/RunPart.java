@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A feature of Kafka, or a kind of client, that takes part in a run. {@code RunParts} lists all parts. Each run has its own
- * instance of each, and calls these steps in this order. A part does nothing if the scenario does not use its feature.
+ * A feature of Kafka, or a kind of client, that takes part in a run. {@code RunParts} lists all parts. Each run has its
+ * own instance of each, and calls these steps in this order. A part does nothing if the scenario does not use its
+ * feature.
  */
 public interface RunPart extends AutoCloseable {
     /**
@@ -36,7 +37,9 @@ public interface RunPart extends AutoCloseable {
     /** Records evidence after the last heal and the recovery, while the clients still run. */
     default void afterHeal(ActiveRun run) throws InterruptedException {}
 
-    /** Records evidence after the final read. {@code complete} is false if that was incomplete, or a stop is requested. */
+    /**
+     * Records evidence after the final read. {@code complete} is false if that was incomplete, or a stop is requested.
+     */
     default void finalEvidence(ActiveRun run, boolean complete) throws InterruptedException {}
 
     /** Releases what the part has started, also after a failure. */

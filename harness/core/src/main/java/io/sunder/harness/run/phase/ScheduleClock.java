@@ -50,7 +50,9 @@ public final class ScheduleClock {
         await(faults, ready, FIRST_ACK_TIMEOUT);
     }
 
-    /** Like {@link #awaitFirstAcknowledgement}, until {@code limit} at the latest. Time stands still at the first fault. */
+    /**
+     * Like {@link #awaitFirstAcknowledgement}, until {@code limit} at the latest. Time stands still at the first fault.
+     */
     public void await(List<FaultSpec> faults, BooleanSupplier ready, Duration limit) throws InterruptedException {
         Duration first = firstFixedTime(faults);
         if (first.isZero()) {

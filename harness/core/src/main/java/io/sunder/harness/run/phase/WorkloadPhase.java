@@ -170,7 +170,10 @@ public final class WorkloadPhase {
                 time.elapsed().plus(run.settings().readyTimeout()));
     }
 
-    /** Runs until the listener ends the workload, heals all faults and awaits the recovery. Saves the schedule in any case. */
+    /**
+     * Runs until the listener ends the workload, heals all faults and awaits the recovery. Saves the schedule in any
+     * case.
+     */
     private void runAndHeal(ActiveRun active, RunEnd end) throws InterruptedException {
         Duration length = scenario.limits().time();
         try {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The heaps and the compilers for a scenario. Most scenarios are small and short, so their JVMs are made to start quickly.
- * A large one gets more heap, and a long one the optimizing compiler.
+ * The heaps and the compilers for a scenario. Most scenarios are small and short, so their JVMs are made to start
+ * quickly. A large one gets more heap, and a long one the optimizing compiler.
  */
 public record JvmSizing(Scenario scenario) {
     /** The heap of a node in a small scenario. */

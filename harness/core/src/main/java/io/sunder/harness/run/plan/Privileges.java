@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds every {@link Privilege} of a scenario, without running anything or opening the files that it names. Each fault
- * declares its own. A target or link engine counts as a program unless its type is known to be harmless, so a new type is
- * listed until it has been reviewed. {@code PrivilegesTest} fails for a new field of a scenario for the same reason.
+ * declares its own. A target or link engine counts as a program unless its type is known to be harmless, so a new type
+ * is listed until it has been reviewed. {@code PrivilegesTest} fails for a new field of a scenario for the same reason.
  */
 public final class Privileges {
 

@@ -81,7 +81,10 @@ public final class RunHeader {
                 .orElse(header);
     }
 
-    /** Returns how the contract of a topic of external clients, with its effective configuration, differs from the run's. */
+    /**
+     * Returns how the contract of a topic of external clients, with its effective configuration, differs from the
+     * run's.
+     */
     public static ContractOverrides overrides(TopicSpec topic, Scenario scenario, Contract common) {
         EffectiveSettings settings =
                 new EffectiveSettings(Map.of(), List.of(), common.eligibleLeaderReplicas(), true, true);

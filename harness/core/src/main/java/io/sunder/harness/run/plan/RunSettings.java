@@ -109,7 +109,10 @@ public record RunSettings(
         return new RunSettings(scenario, text, store, engine, readyTimeout, runtime, images, jvmOptions, options);
     }
 
-    /** Returns a copy with the faults of the scenario's random nemesis: those that the target supports, unless there are none. */
+    /**
+     * Returns a copy with the faults of the scenario's random nemesis: those that the target supports, unless there are
+     * none.
+     */
     public RunSettings withRandomFaults(Clock clock) {
         Scenario generated = scenario.withRandomFaults(clock.random(scenario.seed(), RANDOM_SCHEDULE_STREAM));
         Capabilities cluster = ScenarioCapabilities.of(generated);

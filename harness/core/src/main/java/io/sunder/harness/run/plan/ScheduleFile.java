@@ -152,7 +152,10 @@ public final class ScheduleFile {
                 images(recorded, scenario, System.getenv()));
     }
 
-    /** Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link engine. */
+    /**
+     * Returns the entries of {@code run} with a user's choice. Another runtime than the run's has its default link
+     * engine.
+     */
     public static Map<String, String> overridden(Map<String, String> recorded, RuntimeChoice choice) {
         Map<String, String> entries = new LinkedHashMap<>(recorded);
         choice.runtime().filter(chosen -> !chosen.equals(runtime(recorded))).ifPresent(chosen -> {

@@ -66,7 +66,9 @@ public record TopicContracts(Scenario scenario, RunHeader.EffectiveSettings sett
         }
     }
 
-    /** The configuration is that of one broker, so it proves nothing if a property gives another a different default. */
+    /**
+     * The configuration is that of one broker, so it proves nothing if a property gives another a different default.
+     */
     private long flushMessages(TopicSpec topic, Map<String, String> config) {
         String name = TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG;
         boolean differs = !topic.config().containsKey(name)

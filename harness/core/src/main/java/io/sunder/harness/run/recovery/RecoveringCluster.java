@@ -76,7 +76,9 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
         this.missing = new MissingPartitions(new RunTopics(Brokers.of(cluster))::missing);
     }
 
-    /** Returns a new observer of the same cluster, which must recover without the replicas that these nodes have lost. */
+    /**
+     * Returns a new observer of the same cluster, which must recover without the replicas that these nodes have lost.
+     */
     public RecoveringCluster around(Set<Integer> outage) {
         RecoveringCluster rest = new RecoveringCluster(run, cluster, observer, nodes, roles, current, pauseSending);
         rest.down.addAll(outage);

@@ -70,7 +70,9 @@ public final class Seal {
         }
     }
 
-    /** Writes the schedule of a run. A worker may be on another machine and has no key, so its harness seals the file. */
+    /**
+     * Writes the schedule of a run. A worker may be on another machine and has no key, so its harness seals the file.
+     */
     public static void writeSchedule(RunDirectory run, ClusterRuntime runtime, String text) {
         if (runtime.runsInWorker()) {
             RunDirectory.write(run.schedule(), text);

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.apache.commons.io.FileUtils;
 
 /**
- * The containers of an application, and the volume that they share. They join the network of a cluster in containers, and
- * otherwise get one of their own. Methods throw {@link ClusterException} if they fail.
+ * The containers of an application, and the volume that they share. They join the network of a cluster in containers,
+ * and otherwise get one of their own. Methods throw {@link ClusterException} if they fail.
  */
 public final class ApplicationNetwork implements AutoCloseable {
     /** The path of the volume in each container. */

@@ -14,7 +14,8 @@ public final class ContainerCheck {
     private ContainerCheck() {}
 
     /**
-     * Starts a link engine, sends a request to its mapped port, and removes it. A missing image is pulled, without retries.
+     * Starts a link engine, sends a request to its mapped port, and removes it. A missing image is pulled, without
+     * retries.
      *
      * @throws ClusterException if any step fails
      */

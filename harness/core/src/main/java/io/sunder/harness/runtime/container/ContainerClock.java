@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The adjustable clock of a node in a container. It uses this machine's libfaketime, which not every image can load. */
+/**
+ * The adjustable clock of a node in a container. It uses this machine's libfaketime, which not every image can load.
+ */
 final class ContainerClock {
     /** The library's name in the node's directory. */
     static final String LIBRARY = "libfaketime.so.1";
@@ -27,7 +29,9 @@ final class ContainerClock {
 
     private ContainerClock() {}
 
-    /** Returns the files of the node's directory, or throws {@link ClusterException} if the library is not installed. */
+    /**
+     * Returns the files of the node's directory, or throws {@link ClusterException} if the library is not installed.
+     */
     static Map<String, byte[]> files(Duration skew) {
         Path library = NodeClock.findLibrary();
         return Map.of(
@@ -37,7 +41,9 @@ final class ContainerClock {
                 NodeClock.setting(skew).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Starts an image's Java with a skewed clock. Returns its first line of output unless it reports the skewed time. */
+    /**
+     * Starts an image's Java with a skewed clock. Returns its first line of output unless it reports the skewed time.
+     */
     static Optional<String> problemOf(DockerDaemon daemon, String image) {
         String output;
         try (ShellContainer probe = new ShellContainer(daemon, image, RunContainer.newName())) {

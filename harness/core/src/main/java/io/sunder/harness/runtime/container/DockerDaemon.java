@@ -286,8 +286,8 @@ public final class DockerDaemon {
     }
 
     /**
-     * Wraps the standard input of a program. The client copies it on a thread of its own, which would print a stack trace
-     * if the program has exited. The end of the program's output already reports that.
+     * Wraps the standard input of a program. The client copies it on a thread of its own, which would print a stack
+     * trace if the program has exited. The end of the program's output already reports that.
      */
     static InputStream input(InputStream source) {
         return new ProxyInputStream(source) {

@@ -16,7 +16,9 @@ final class EngineJars {
 
     private EngineJars() {}
 
-    /** Returns the command that runs a main class. The JVM is small, because several share the machine with the nodes. */
+    /**
+     * Returns the command that runs a main class. The JVM is small, because several share the machine with the nodes.
+     */
     static List<String> command(Class<?> main) {
         return List.of(
                 "java",

@@ -47,8 +47,8 @@ public final class ImageFinder {
     }
 
     /**
-     * Returns the name under which the daemon has an image, after Testcontainers' name substitution and, if necessary, a
-     * pull. A locally built image keeps its name.
+     * Returns the name under which the daemon has an image, after Testcontainers' name substitution and, if necessary,
+     * a pull. A locally built image keeps its name.
      *
      * @throws ClusterException with the reason if the image is not present and cannot be pulled
      */

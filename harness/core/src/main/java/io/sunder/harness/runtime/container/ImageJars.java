@@ -52,7 +52,9 @@ final class ImageJars {
         }
     }
 
-    /** Returns the directory of the first server jar. A later one may be that of the image on which a fork was built. */
+    /**
+     * Returns the directory of the first server jar. A later one may be that of the image on which a fork was built.
+     */
     static String select(ApacheKafka.Release release, String image, List<String> paths) {
         for (String path : paths) {
             int slash = path.lastIndexOf('/');

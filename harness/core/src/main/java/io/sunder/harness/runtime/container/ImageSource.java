@@ -99,8 +99,8 @@ record ImageSource(
     }
 
     /**
-     * Returns the reason if the daemon lacks the image after a pull. The pull has its own thread, because Testcontainers
-     * uses interrupts to signal a stalled download.
+     * Returns the reason if the daemon lacks the image after a pull. The pull has its own thread, because
+     * Testcontainers uses interrupts to signal a stalled download.
      */
     private Optional<String> attempt(String image, Callable<Object> pull) {
         FutureTask<Object> task = new FutureTask<>(pull);

@@ -31,7 +31,10 @@ public record Images(
     /** A Toxiproxy image built locally from the user's binary. */
     public static final String LOCAL_TOXIPROXY = "sunder/toxiproxy:local";
 
-    /** The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker} or {@code toxiproxy}. */
+    /**
+     * The label that states an image's purpose: {@code java}, {@code kafka}, {@code target-broker} or
+     * {@code toxiproxy}.
+     */
     static final String PURPOSE = "io.sunder.image";
 
     public Images {

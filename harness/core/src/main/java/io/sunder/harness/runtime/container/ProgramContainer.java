@@ -166,8 +166,8 @@ public final class ProgramContainer {
         }
 
         /**
-         * As process 1 of its own container, a shell without a trap would ignore the signal. Here it would exit, and the
-         * engine would kill the program that it has started, which would then seem to have stopped gracefully.
+         * As process 1 of its own container, a shell without a trap would ignore the signal. Here it would exit, and
+         * the engine would kill the program that it has started, which would then seem to have stopped gracefully.
          */
         @Override
         public void terminate() {

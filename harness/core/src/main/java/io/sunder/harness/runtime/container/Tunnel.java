@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The harness's end of a {@link TunnelMain}. Testcontainers' {@code exposeHostPorts} is similar, but needs another image,
- * shares its ports among all containers of the JVM, and does not offer them on a container's loopback interface.
+ * The harness's end of a {@link TunnelMain}. Testcontainers' {@code exposeHostPorts} is similar, but needs another
+ * image, shares its ports among all containers of the JVM, and does not offer them on a container's loopback interface.
  */
 record Tunnel(InetSocketAddress entrance, String token) {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);

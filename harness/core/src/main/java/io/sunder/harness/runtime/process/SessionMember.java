@@ -59,7 +59,9 @@ record SessionMember(long pid, long group, boolean suspended) {
         }
     }
 
-    /** The ps of macOS prints no session ids. The leader's group, marked processes and their descendants stand for it. */
+    /**
+     * The ps of macOS prints no session ids. The leader's group, marked processes and their descendants stand for it.
+     */
     static List<SessionMember> parse(String table, long leader, String mark) {
         List<MatchResult> rows = ROW.matcher(table).results().toList();
         Map<Long, SessionMember> members = new TreeMap<>();

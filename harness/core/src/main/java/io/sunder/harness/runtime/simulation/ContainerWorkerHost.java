@@ -22,7 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
 
-/** Runs each worker in a container without a network. The harness rewrites the jars, and the image's JDK patches itself. */
+/**
+ * Runs each worker in a container without a network. The harness rewrites the jars, and the image's JDK patches itself.
+ */
 final class ContainerWorkerHost implements WorkerHost {
     private static final String VOLUME = "sunder-simulation-cache";
 

@@ -89,8 +89,8 @@ public final class LibraryHooks {
     }
 
     /**
-     * The cache of remote indexes does its maintenance in the common pool, which all simulations of a JVM would share. The
-     * simulator gives {@code CompletableFuture} a pool for each process.
+     * The cache of remote indexes does its maintenance in the common pool, which all simulations of a JVM would share.
+     * The simulator gives {@code CompletableFuture} a pool for each process.
      */
     @Hook(
             value = "java/util/concurrent/ForkJoinPool.commonPool()Ljava/util/concurrent/ForkJoinPool;",
@@ -100,8 +100,8 @@ public final class LibraryHooks {
     }
 
     /**
-     * The log cleaner clears a map of megabytes at each cleaning. The JDK's loop does that byte by byte, because workers
-     * turn off the compiler's loop optimizations.
+     * The log cleaner clears a map of megabytes at each cleaning. The JDK's loop does that byte by byte, because
+     * workers turn off the compiler's loop optimizations.
      */
     @Hook(value = "java/util/Arrays.fill([BIIB)V", in = "org/apache/kafka/storage/internals/log/SkimpyOffsetMap")
     public static void fill(byte[] array, int from, int to, byte value) {
@@ -120,8 +120,8 @@ public final class LibraryHooks {
     public static void skip() {}
 
     /**
-     * Metrics that only a JMX client could read take a tenth of a simulation's time. The sensors of quotas and throttles
-     * affect behaviour, and are in other packages.
+     * Metrics that only a JMX client could read take a tenth of a simulation's time. The sensors of quotas and
+     * throttles affect behaviour, and are in other packages.
      */
     @Hook(
             value = {

@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the writes of a simulated program to sockets and to {@code SUNDER_DATA}, and refuses connections to the outside. */
+/**
+ * Reports the writes of a simulated program to sockets and to {@code SUNDER_DATA}, and refuses connections to the
+ * outside.
+ */
 final class ProgramEffects implements SocketObserver, MountedFiles {
     private static final Pattern JDK = Pattern.compile(
             "(java|jdk|sun|io\\.sunder\\.(simulator|harness\\.(runtime\\.simulation|application)))\\..*");
@@ -135,7 +138,9 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
         }
     }
 
-    /** Kafka's clients send from threads of their own, while the thread that caused it waits in one of their methods. */
+    /**
+     * Kafka's clients send from threads of their own, while the thread that caused it waits in one of their methods.
+     */
     private List<String> callSite(SimulatedThread current) {
         List<StackTraceElement> callers = Stream.concat(Stream.of(current), process.threads().stream())
                 .flatMap(thread -> Stream.of(thread.stackTrace())

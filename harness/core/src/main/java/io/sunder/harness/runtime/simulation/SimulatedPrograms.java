@@ -71,7 +71,9 @@ final class SimulatedPrograms implements RunningProgram.Host {
                 .toList();
     }
 
-    /** A server accepts a connection while it is still pending for its client, which does not show its remote end yet. */
+    /**
+     * A server accepts a connection while it is still pending for its client, which does not show its remote end yet.
+     */
     static List<TcpConnection> connections(SimulatedProcess process, boolean alsoPending) {
         List<TcpConnection> connections = new ArrayList<>();
         for (Channel channel : process.channels()) {

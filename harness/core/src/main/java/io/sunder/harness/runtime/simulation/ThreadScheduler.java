@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds and stalls the threads of the successive processes of one program. Faults may overlap, so each ends only its own part. */
+/**
+ * Holds and stalls the threads of the successive processes of one program. Faults may overlap, so each ends only its
+ * own part.
+ */
 final class ThreadScheduler implements SimulatedScheduler {
     /** Every simulation preempts a little, as every machine does. The holds are far shorter than Kafka's timeouts. */
     private static final Intensity BACKGROUND_PREEMPTION = new Intensity(0.01, Duration.ofMillis(20));

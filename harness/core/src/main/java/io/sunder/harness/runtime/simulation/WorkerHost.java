@@ -50,7 +50,9 @@ public interface WorkerHost {
         /** Makes the current inputs of a simulation available to the worker. */
         default void sendInputs(WorkerTask task) {}
 
-        /** Completes the run directory after a simulation, or throws a {@link ClusterException} and leaves no history. */
+        /**
+         * Completes the run directory after a simulation, or throws a {@link ClusterException} and leaves no history.
+         */
         default void receiveResults(WorkerTask task) {}
 
         /** Thread-safe. */

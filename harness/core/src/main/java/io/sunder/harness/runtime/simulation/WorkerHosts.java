@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses where workers run: on this machine if it has Linux's {@code /proc} and the JDK, and otherwise in containers. */
+/**
+ * Chooses where workers run: on this machine if it has Linux's {@code /proc} and the JDK, and otherwise in containers.
+ */
 public final class WorkerHosts {
     /** The environment variable that names the workers' image. If it is set, they always run in containers. */
     public static final String IMAGE_VARIABLE = "SUNDER_IMAGE_SIMULATION";

@@ -93,7 +93,8 @@ public final class WorkerInstallation {
     /**
      * Returns the installation, and prepares it on first use.
      *
-     * @throws ClusterException if there is neither a suitable JDK nor a container engine, or the cache cannot be written
+     * @throws ClusterException if there is neither a suitable JDK nor a container engine, or the cache cannot be
+     *     written
      */
     public static synchronized WorkerInstallation get(ClusterProgress progress) {
         if (shared == null) {

@@ -53,7 +53,9 @@ public enum WorkerTuning {
         return options;
     }
 
-    /** Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices. */
+    /**
+     * Returns how many simulations this machine can run at a time: one for each core, as far as the memory suffices.
+     */
     public static int parallelism() {
         int cores = Runtime.getRuntime().availableProcessors();
         return ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system

@@ -97,7 +97,9 @@ public class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
-    /** The steps on broker 2: a directory fails (f), a restart (s), a reassignment (r), an empty log (e), a move (m). */
+    /**
+     * The steps on broker 2: a directory fails (f), a restart (s), a reassignment (r), an empty log (e), a move (m).
+     */
     @ParameterizedTest
     @CsvSource({
         "fsre, kafka-unassigned-directory",
@@ -220,7 +222,9 @@ public class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), List.of()));
     }
 
-    /** Broker 1 acknowledges offset 0, misses epoch 1, and commits the offset in epoch 2, although broker 2 lacks it. */
+    /**
+     * Broker 1 acknowledges offset 0, misses epoch 1, and commits the offset in epoch 2, although broker 2 lacks it.
+     */
     @ParameterizedTest
     @CsvSource({"1, 0, kafka-missed-epoch", "1, 1, new", "all, 0, new"})
     void aMissedEpochExplainsAnEarlierAcknowledgementOnlyIfTheRecordWasUncommitted(
@@ -296,7 +300,9 @@ public class ShippedBaselineTest {
         assertEquals(expected, ticket(SyntheticRun.header("4.4.0"), dump(log)), name);
     }
 
-    /** A marker of epoch 1 follows a batch of epoch 0. It is the batch's own, unless it ends a transaction of epoch 1. */
+    /**
+     * A marker of epoch 1 follows a batch of epoch 0. It is the batch's own, unless it ends a transaction of epoch 1.
+     */
     @ParameterizedTest
     @CsvSource({"4, 1, KAFKA-20734", "4, 0, new", "5, 1, new"})
     void aMarkerOfAnEpochThatTheProducerUsedShowsThatOneWasSkipped(int version, int epoch, String expected) {

@@ -27,7 +27,9 @@ public final class Detour implements Closeable {
     private final ExecutorService dialer =
             Executors.newSingleThreadExecutor(new DefaultThreadFactory("sunder-links-detour", true));
 
-    /** The two ends of one connection through Toxiproxy: the one that stands for the client, and that for the server. */
+    /**
+     * The two ends of one connection through Toxiproxy: the one that stands for the client, and that for the server.
+     */
     record Ends(SocketChannel clientSide, SocketChannel serverSide) {}
 
     public Detour(InetSocketAddress toxiproxy, InetSocketAddress listen) throws IOException {

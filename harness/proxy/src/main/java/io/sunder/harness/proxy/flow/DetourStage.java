@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The last stage of a flow that takes a {@link Detour}. It writes to one socket of the real Toxiproxy, and passes on what
- * comes out of the other.
+ * The last stage of a flow that takes a {@link Detour}. It writes to one socket of the real Toxiproxy, and passes on
+ * what comes out of the other.
  *
- * <p>The trace requires that what comes out is a prefix of what went in. Toxiproxy skips a chunk if a toxic is removed while
- * the receiver does not read. TCP never does that, so this stage compares the bytes, and resets the connection at a gap.
+ * <p>The trace requires that what comes out is a prefix of what went in. Toxiproxy skips a chunk if a toxic is removed
+ * while the receiver does not read. TCP never does that, so this stage compares the bytes, and resets the connection at
+ * a gap.
  */
 final class DetourStage extends FlowStage {
     /** Bounds the copies of the bytes that have not come out. The sender then blocks, as with a full TCP window. */

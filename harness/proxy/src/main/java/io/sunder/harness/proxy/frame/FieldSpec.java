@@ -34,7 +34,9 @@ public record FieldSpec(String name, String type, boolean nullable, int tag, Lis
         fields = List.copyOf(fields);
     }
 
-    /** Returns Kafka's reader and writer of this field, or throws {@link IllegalArgumentException} for an unknown type. */
+    /**
+     * Returns Kafka's reader and writer of this field, or throws {@link IllegalArgumentException} for an unknown type.
+     */
     Type toType() {
         return switch (type) {
             case STRUCT -> {

@@ -93,7 +93,9 @@ public final class FlowTap {
                 .toList();
     }
 
-    /** Called after the stages have handled the chunk. {@code passedOn} is whether no fault on messages keeps a frame. */
+    /**
+     * Called after the stages have handled the chunk. {@code passedOn} is whether no fault on messages keeps a frame.
+     */
     public void received(boolean passedOn) {
         receivedBeforeChunk = received;
         if (!connection.isActive()) {
@@ -109,7 +111,10 @@ public final class FlowTap {
         }
     }
 
-    /** Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for that. */
+    /**
+     * Sets whether frames reach the sink a moment after the stages have handled them. They do not count as held for
+     * that.
+     */
     public void expectTransit(boolean expected) {
         expectsTransit = expected;
         if (!expected) {

@@ -28,9 +28,9 @@ import org.apache.kafka.common.record.internal.Records;
 
 /**
  * Copies a frame while it arrives, but lets the contents of its record batches pass. The copy is a frame that Kafka's
- * message classes parse. Each batch in it has only its header, except for control batches, those of the metadata log and
- * those of the formats before Kafka 0.11. After the batches, a field of records has its {@link #originalSize}, which
- * Kafka's classes take for the start of an incomplete batch.
+ * message classes parse. Each batch in it has only its header, except for control batches, those of the metadata log
+ * and those of the formats before Kafka 0.11. After the batches, a field of records has its {@link #originalSize},
+ * which Kafka's classes take for the start of an incomplete batch.
  *
  * <p>The copy follows the schema of the message, one step for each field. It ends early if the frame is malformed, so
  * that parsing it fails too.

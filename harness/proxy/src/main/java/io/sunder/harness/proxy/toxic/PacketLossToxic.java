@@ -8,9 +8,10 @@ import io.sunder.harness.proxy.flow.ToxicMeter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows the loss of packets as TCP shows it to a program: all bytes arrive in order, but a lost segment holds up the stream
- * until it is retransmitted. The timeout is Linux's minimum, and doubles with each further loss of the segment (RFC 6298).
- * If three later segments of the chunk arrive, the first retransmission needs no timeout (RFC 5681, fast retransmit).
+ * Shows the loss of packets as TCP shows it to a program: all bytes arrive in order, but a lost segment holds up the
+ * stream until it is retransmitted. The timeout is Linux's minimum, and doubles with each further loss of the segment
+ * (RFC 6298). If three later segments of the chunk arrive, the first retransmission needs no timeout (RFC 5681, fast
+ * retransmit).
  *
  * @param percent the probability that a transmission is lost, from 0 to 99
  */

@@ -171,7 +171,10 @@ final class ComposeFile {
         return DeclaredSetting.at(at).withValue("${" + name + "}");
     }
 
-    /** Returns the settings in a mounted file of a node, such as {@code ./server.properties:/etc/kafka/server.properties}. */
+    /**
+     * Returns the settings in a mounted file of a node, such as
+     * {@code ./server.properties:/etc/kafka/server.properties}.
+     */
     private Map<String, DeclaredSetting> mountedProperties(YamlValue service, KafkaImage image) {
         for (YamlValue volume : YamlPath.items(service, "volumes")) {
             DeclaredSetting mount = variables.interpolate(YamlPath.find(volume, "source")

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Interpolates the variables of a Compose file from the {@code .env} beside it. Sunder's own environment does not count,
- * since a file could otherwise copy a secret from there into the results. A variable without a value stays as
+ * Interpolates the variables of a Compose file from the {@code .env} beside it. Sunder's own environment does not
+ * count, since a file could otherwise copy a secret from there into the results. A variable without a value stays as
  * {@code ${NAME}}. See https://docs.docker.com/reference/compose-file/interpolation/.
  */
 final class ComposeVariables {

@@ -202,7 +202,10 @@ final class DeploymentScenario {
         return count;
     }
 
-    /** A broker applies its own default to the topics that it creates automatically. For others, the controller's counts. */
+    /**
+     * A broker applies its own default to the topics that it creates automatically. For others, the controller's
+     * counts.
+     */
     private int defaultReplicas() {
         return lowestDefault(brokers)
                 .filter(any -> createsTopics())

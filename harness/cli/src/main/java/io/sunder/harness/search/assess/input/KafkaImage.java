@@ -73,8 +73,8 @@ record KafkaImage(Vendor vendor, Optional<String> version) {
     }
 
     /**
-     * Returns what the image sets unless a variable does. Bitnami's edits Kafka's sample file, and Apache's uses that only
-     * if no variable configures it.
+     * Returns what the image sets unless a variable does. Bitnami's edits Kafka's sample file, and Apache's uses that
+     * only if no variable configures it.
      */
     Map<String, String> defaults(boolean configured) {
         if (!configured || vendor == Vendor.CONFLUENT_LOCAL) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads Strimzi's resources {@code Kafka}, {@code KafkaNodePool} and {@code KafkaTopic}, which may be spread over files.
- * See https://strimzi.io/docs/operators/latest/configuring. Not thread-safe.
+ * Reads Strimzi's resources {@code Kafka}, {@code KafkaNodePool} and {@code KafkaTopic}, which may be spread over
+ * files. See https://strimzi.io/docs/operators/latest/configuring. Not thread-safe.
  */
 final class StrimziResources {
 

@@ -29,7 +29,10 @@ import org.jacoco.core.analysis.ISourceFileCoverage;
 import org.jacoco.core.data.ExecutionDataStore;
 import org.jacoco.core.internal.data.CRC64;
 
-/** Says how many episodes have run each changed line. A line that ran has been reached, which need not expose a mistake in it. */
+/**
+ * Says how many episodes have run each changed line. A line that ran has been reached, which need not expose a mistake
+ * in it.
+ */
 final class ChangeReport {
 
     private static final String FILE = "coverage/changed-lines.txt";

@@ -25,7 +25,8 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * The lines in which a build differs from its reference, and the episodes that have run them: {@value #FILE}. Immutable.
+ * The lines in which a build differs from its reference, and the episodes that have run them: {@value #FILE}.
+ * Immutable.
  *
  * @param lines the numbers of the changed lines, by the path of their source file
  * @param unmeasured the changed source files of the clients and of their common library, which have no probes

@@ -74,7 +74,10 @@ public final class Coverage {
         return !merged.getContents().isEmpty();
     }
 
-    /** Starts to count the episodes that run each line in which the target differs from a reference, unless that has begun. */
+    /**
+     * Starts to count the episodes that run each line in which the target differs from a reference, unless that has
+     * begun.
+     */
     public synchronized void trackChangesSince(Target reference, ClusterProgress progress) {
         if (changes.isEmpty() && reference.jvm().isPresent()) {
             List<Path> before = reference.jvm().get().jars(CacheDirectory.find(progress), progress);

@@ -35,8 +35,9 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * The code of a source file, line by line, as its class files have it. It omits what changes although the source does not:
- * line numbers, the slots of variables, and the numbers of lambdas. It also omits packages, because classes often move.
+ * The code of a source file, line by line, as its class files have it. It omits what changes although the source does
+ * not: line numbers, the slots of variables, and the numbers of lambdas. It also omits packages, because classes often
+ * move.
  */
 final class SourceLines {
 
@@ -48,7 +49,10 @@ final class SourceLines {
     /** A line can have code in several methods, such as a call and its lambda. Their order is not significant. */
     private final SortedMap<Integer, SortedSet<String>> byNumber = new TreeMap<>();
 
-    /** The same with jumps and modifiers. Those change with their surroundings, so they count only if nothing else differs. */
+    /**
+     * The same with jumps and modifiers. Those change with their surroundings, so they count only if nothing else
+     * differs.
+     */
     private final SortedMap<Integer, SortedSet<String>> withControlFlow = new TreeMap<>();
 
     void add(ClassNode type) {

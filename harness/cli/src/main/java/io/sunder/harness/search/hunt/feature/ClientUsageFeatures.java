@@ -24,7 +24,9 @@ import java.util.List;
 final class ClientUsageFeatures {
     private static final int BATCH_BYTES = 4_096;
 
-    /** A record nearly fills a batch, whose buffer the producer reuses. It does not reuse the buffer of a larger one. */
+    /**
+     * A record nearly fills a batch, whose buffer the producer reuses. It does not reuse the buffer of a larger one.
+     */
     private static final int RECORD_BYTES = 3_900;
 
     static final List<Feature> ALL = List.of(
@@ -72,8 +74,8 @@ final class ClientUsageFeatures {
     }
 
     /**
-     * The other members fetch the committed offsets during the pause. With one record per poll, a member would fall behind,
-     * and leave before it has reached its second partition.
+     * The other members fetch the committed offsets during the pause. With one record per poll, a member would fall
+     * behind, and leave before it has reached its second partition.
      */
     private static void slowPolls(EpisodeBuilder episode, RandomDraws draws) {
         episode.changeWorkload(load -> load.with(GroupWorkload.POLL_PAUSE, Duration.ofMillis(300)))

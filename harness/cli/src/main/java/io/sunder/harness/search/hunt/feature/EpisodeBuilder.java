@@ -82,7 +82,10 @@ public final class EpisodeBuilder {
         return new TopicSpec(topic, partitions, 3, replicas, topicConfig);
     }
 
-    /** Faults are aimed at the first partitions by their brokers. In each later round, one replica is on its rack's other broker. */
+    /**
+     * Faults are aimed at the first partitions by their brokers. In each later round, one replica is on its rack's
+     * other broker.
+     */
     private List<Integer> replicas(int partition) {
         int round = partition / FaultDraw.BROKER_ORDERS.size();
         return FaultDraw.BROKER_ORDERS.get(partition % FaultDraw.BROKER_ORDERS.size()).stream()
@@ -126,7 +129,9 @@ public final class EpisodeBuilder {
         return topic;
     }
 
-    /** Adds a topic with the same settings. Transactions write their output to it, and other workloads use both alike. */
+    /**
+     * Adds a topic with the same settings. Transactions write their output to it, and other workloads use both alike.
+     */
     EpisodeBuilder addSecondTopic(int replicationFactor) {
         secondTopicReplicas = replicationFactor;
         return this;

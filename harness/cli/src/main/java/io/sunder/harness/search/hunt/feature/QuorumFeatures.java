@@ -67,7 +67,9 @@ final class QuorumFeatures {
         episode.nodeProperty(ELECTION_TIMEOUT, 500).nodeProperty(ELECTION_TIMEOUT + "@101", ELECTION_TIMEOUT_MS);
     }
 
-    /** Whichever controller leads, one of the brokers can reach it only through the endpoint that another one returns. */
+    /**
+     * Whichever controller leads, one of the brokers can reach it only through the endpoint that another one returns.
+     */
     private static void partialBootstrap(EpisodeBuilder episode) {
         episode.nodeProperty(QuorumSettings.BOOTSTRAP_SERVERS + "@1", "102,103")
                 .nodeProperty(QuorumSettings.BOOTSTRAP_SERVERS + "@2", "101,103")

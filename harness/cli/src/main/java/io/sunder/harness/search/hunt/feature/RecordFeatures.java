@@ -62,7 +62,9 @@ final class RecordFeatures {
         return draws.oneOf("gzip", "snappy", "lz4", "zstd");
     }
 
-    /** Either a record is larger than a batch, or the topic rejects batches of three, which the producer then splits. */
+    /**
+     * Either a record is larger than a batch, or the topic rejects batches of three, which the producer then splits.
+     */
     private static void largeRecords(EpisodeBuilder episode, RandomDraws draws) {
         boolean splitsBatches = draws.happens(0.5);
         episode.changeWorkload(load -> load.with(Workload.RECORD_SIZE, splitsBatches ? 2_000 : 20_000));
