@@ -213,6 +213,14 @@ class ProgressTest {
         assertEquals("no-progress", check(start + rounds(20, sent + "2: passes a 7\n")));
     }
 
+    @Test
+    void aConsumerThatPassesTheRecordsOfOthersDoesNotAdvance() throws Exception {
+        for (String joins : List.of("2: assign-beginning a\n", "2: subscribe a\n2: rebalanced a=0\n")) {
+            String skipping = rounds(20, "2: passes a #\n" + SEND_A);
+            assertEquals("no-progress", check(START + joins + "2: read a 0=0\n" + skipping), joins);
+        }
+    }
+
     /** Writes and reads the records 1 to 50 of partition a, and one of b, in a process that is not under test. */
     private static String backlog() {
         return START

@@ -122,7 +122,6 @@ public abstract class RecordedReader {
                     && next.offset() > before
                     && !received.partitions().contains(partition)) {
                 polled.advancedTo(records.name(partition), next.offset());
-                client.ifPresent(owner -> owner.advanced(records.name(partition)));
             }
         });
         return polled;

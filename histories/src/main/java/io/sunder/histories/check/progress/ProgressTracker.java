@@ -215,9 +215,13 @@ public final class ProgressTracker implements HistoryVisitor {
                 || partitions.get(id).stalls(acknowledgements).stream().anyMatch(StalledService::isViolation);
     }
 
-    /** Returns the clients that had not advanced when the run stopped waiting for them. */
+    /**
+     * Returns the clients that had not advanced when the run stopped waiting for them. The run waits for deliveries,
+     * but a reader also advances over markers.
+     */
     public List<PendingClient> pendingClients() {
         return Stream.concat(awaitedDuringOutage.stream(), awaited.orElse(List.of()).stream())
+                .filter(client -> !client.reads() || client.steps().isEmpty() || !client.steps().stream().allMatch(reads::isPassing))
                 .toList();
     }
 

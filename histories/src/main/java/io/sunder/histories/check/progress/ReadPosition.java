@@ -40,6 +40,10 @@ final class ReadPosition {
     /** The highest position that the reader reached without a delivery. */
     private long passedOffset;
 
+    private long passedEvent = -1;
+    private long newestAtLastPass = Event.UNKNOWN_OFFSET;
+    private boolean skips;
+
     private boolean known;
     private long owner = NO_OWNER;
     private long assignedEvent;
@@ -96,6 +100,8 @@ final class ReadPosition {
     void delivered(long lastOffset, Event poll, boolean inOrder) {
         long next =
                 lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
+        skips = false;
+        newestAtLastPass = Event.UNKNOWN_OFFSET;
         moveTo(inOrder ? next : Math.max(next, nextOffset));
         if (!inOrder || next == Long.MAX_VALUE || reaches(next, poll.index())) {
             advanced(poll.time());
@@ -104,13 +110,24 @@ final class ReadPosition {
 
     /**
      * Records that a poll passed offsets without a record for the reader: markers, aborted records, or gaps that
-     * compaction has left. The reader still awaits the same record, so that one which skips it stalls in the end.
+     * compaction has left. That is an advance until the reader passes the record that was the newest at its previous
+     * such poll. Compaction does not remove that one, so the reader skips records, and only a delivery is an advance.
      */
     void passed(long position, Event poll) {
-        if (position > Math.max(passedOffset, reachedOffset)) {
+        skips |= awaitedOffset() <= newestAtLastPass && newestAtLastPass < position;
+        newestAtLastPass = partition.highestOffset();
+        if (skips) {
+            passedEvent = -1;
+        } else if (position > Math.max(passedOffset, reachedOffset)) {
             passedOffset = position;
+            passedEvent = poll.index();
             advanced(poll.time());
         }
+    }
+
+    /** Returns whether the reader has advanced without a delivery since the last heal. */
+    boolean isPassing(String partitionName) {
+        return period.contains(passedEvent) && partition.name().equals(partitionName);
     }
 
     /**

@@ -189,6 +189,13 @@ final class ReadProgress {
                 .computeIfAbsent(partition, id -> new ReadPosition(description, partitions.apply(id), period));
     }
 
+    /** Returns whether a reader advances through offsets of a partition that have no records for it. */
+    boolean isPassing(String partition) {
+        return Stream.concat(groups.values().stream(), readers.values().stream().map(reader -> reader.positions))
+                .flatMap(positions -> positions.values().stream())
+                .anyMatch(position -> position.isPassing(partition));
+    }
+
     List<StalledService> stalls() {
         return Stream.concat(
                         groups.values().stream()
