@@ -99,7 +99,7 @@ public final class ReferenceComparison {
         Compared compared = earlier.findings().compared();
         // The earlier job has reported the time that it spent.
         TrialResult carried = earlier.withFindings(
-                        earlier.findings().withCompared(new Compared(compared.attributions(), 0, compared.steps())))
+                        earlier.findings().withCompared(new Compared(reopened(compared), 0, compared.steps())))
                 .against(job.baseline())
                 .withRunPath("")
                 .withSeconds(0)
@@ -109,6 +109,15 @@ public final class ReferenceComparison {
                         && !saved.findings().attributions().isEmpty())
                 .findFirst()
                 .or(() -> carried.isUndecided() ? Optional.of(job.add(carried)) : Optional.empty());
+    }
+
+    /** A regression is asked again. If the build is unchanged, its cached runs give the same answer at once. */
+    private static Map<ViolationGroup, FindingAttribution> reopened(Compared compared) {
+        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(compared.attributions());
+        attributions.replaceAll((group, found) -> found.kind() == Kind.REGRESSION
+                ? new FindingAttribution(Kind.UNDECIDED, found.cause(), "a regression in an earlier job")
+                : found);
+        return attributions;
     }
 
     /**
@@ -340,13 +349,17 @@ public final class ReferenceComparison {
         }
     }
 
-    /** Returns one result for each kind of undecided finding of a scenario, unless the next job could add little. */
+    /**
+     * Returns one result for each kind of finding of a scenario that is a regression, or is undecided unless the next
+     * job could add little. The next job may not come across a rare regression by itself.
+     */
     private List<Undecided> undecided(ComparedScenario scenario) {
         Map<Map.Entry<ComparedCause, Set<AnomalyKind>>, Undecided> byKind = new LinkedHashMap<>();
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             TrialResult result = Objects.requireNonNull(latest.get(question.key));
-            if (result.isUndecided() && questions.evidence(question).needsAnotherJob()) {
+            boolean continued = result.isUndecided() && questions.evidence(question).needsAnotherJob();
+            if (continued || question.answer == Kind.REGRESSION) {
                 byKind.putIfAbsent(
                         Map.entry(question.cause(), question.finding.sizes().keySet()),
                         new Undecided(question.seed, ResultFile.toJson(result)));

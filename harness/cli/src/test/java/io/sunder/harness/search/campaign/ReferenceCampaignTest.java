@@ -326,6 +326,16 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void aRegressionFailsTheNextNightAlthoughItsOwnRunsPass() throws Exception {
+        Behaviour exceptNextNight = run -> run.seed() == 2 ? List.of() : always(LOST_WRITE).apply(run);
+        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+
+        seeds = "2";
+        folder = "next";
+        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+    }
+
+    @Test
     void aChangedBuildIsRunAgainButTheReferenceIsNot() throws Exception {
         expect(run(always(LOST_WRITE), always(LOST_WRITE)), CampaignOutcome.PASSED);
 
