@@ -202,7 +202,7 @@ public final class Assessment {
                                 planned.file(),
                                 result,
                                 Optional.ofNullable(damages.get(trial.key()))
-                                        .map(damage -> planned.scenario().sparesOnlyMetadataLog()
+                                        .map(damage -> planned.scenario().sparesMetadata()
                                                 ? damage.permittingLoss()
                                                 : damage))));
             }

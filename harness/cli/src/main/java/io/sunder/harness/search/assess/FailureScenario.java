@@ -103,6 +103,8 @@ final class FailureScenario {
         List<String> remarks = new ArrayList<>();
         if (sparesOnlyMetadataLog()) {
             remarks.add("the run spares the metadata log; without it, fewer than three controllers lose all topics");
+        } else if (stopsEphemeralQuorum()) {
+            remarks.add("the run spares the controllers' disks; with their ephemeral storage, all topics would be lost");
         } else if (separatesControllers()) {
             remarks.add("the controllers have their own processes and keep their disks, as a voter must");
         }
@@ -129,6 +131,22 @@ final class FailureScenario {
      */
     boolean sparesOnlyMetadataLog() {
         return separatesControllers() && base.cluster().controllers() < 3;
+    }
+
+    /** Returns whether the failure would lose the cluster's metadata, which the run keeps. */
+    boolean sparesMetadata() {
+        return sparesOnlyMetadataLog() || stopsEphemeralQuorum();
+    }
+
+    private boolean stopsEphemeralQuorum() {
+        long stopped = failure.written().faults().stream()
+                .map(FaultSpec::fault)
+                .filter(fault -> fault.kind().terminatesNodes() && !isRolling(fault))
+                .flatMap(fault -> fault.mapSelectors(this::moved).selectors().stream())
+                .filter(Selector::isController)
+                .distinct()
+                .count();
+        return configuration.ephemeralControllers() && 2 * stopped > base.cluster().controllers();
     }
 
     private boolean separatesControllers() {

@@ -1,5 +1,7 @@
 package io.sunder.harness.search.assess;
 
+import org.apache.kafka.common.config.TopicConfig;
+import java.util.Map;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
@@ -11,7 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * Assigns replicas so that one failure hits the first partition of every topic alike. As in Kafka (KIP-36), a partition
- * uses as many racks as it can. Its first leader is in the largest rack, whose failure costs the most.
+ * uses as many racks as it can. Its first leader is in the largest rack, whose failure costs the most. Of the brokers
+ * there, it is the one with the lowest minimum ISR.
  */
 final class Placement {
 
@@ -22,11 +25,19 @@ final class Placement {
         List<String> racks = Racks.of(scenario);
         List<Integer> brokers = IntStream.rangeClosed(1, racks.size())
                 .boxed()
-                .sorted(Comparator.comparing(id -> -Collections.frequency(racks, racks.get(id - 1))))
+                .sorted(Comparator.<Integer>comparingInt(id -> -Collections.frequency(racks, racks.get(id - 1)))
+                        .thenComparingInt(id -> minIsr(scenario, id)))
                 .toList();
         return scenario.withTopics(scenario.topics().stream()
                 .map(topic -> topic.replicas().isEmpty() ? assign(topic, brokers, racks) : topic)
                 .toList());
+    }
+
+    private static int minIsr(Scenario scenario, int broker) {
+        Map<String, String> properties = scenario.cluster().properties();
+        String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+        String value = properties.getOrDefault(name + "@" + broker, properties.getOrDefault(name, "1")).strip();
+        return value.matches("\\d{1,9}") ? Integer.parseInt(value) : 1;
     }
 
     private static TopicSpec assign(TopicSpec topic, List<Integer> brokers, List<String> racks) {

@@ -26,7 +26,7 @@ class FailureScenarioTest {
                         .findFirst()
                         .orElseThrow(),
                 new Configuration(
-                        ScenarioFile.parse("a", "{name: a, " + cluster + "}"), ephemeral, Map.of(), List.of()),
+                        ScenarioFile.parse("a", "{name: a, " + cluster + "}"), ephemeral, ephemeral, Map.of(), List.of()),
                 simulated);
     }
 
@@ -56,6 +56,19 @@ class FailureScenarioTest {
         String cluster = "controllers: 3, properties: {broker.rack@1: a, broker.rack@2: b, broker.rack@3: b}";
         assertThat(of("zone-failure", cluster, false, true).text("a", 1))
                 .contains("[2, 1, 3]", "kill: [101, 102, 2, 3]");
+    }
+
+    @Test
+    void theBrokerThatLacksTheMinimumIsrLeads() {
+        String cluster = "properties: {min.insync.replicas@1: 2, min.insync.replicas@2: 2}";
+        assertThat(of("leader-crash", cluster, false, true).text("a", 1)).contains("[3, 1, 2]");
+    }
+
+    @Test
+    void aLossIsPermittedIfMostControllersWithEphemeralStorageStop() {
+        assertThat(of("all-nodes-crash", "controllers: 3", true, true).sparesMetadata()).isTrue();
+        assertThat(of("controller-crash", "controllers: 3", true, true).sparesMetadata()).isFalse();
+        assertThat(of("all-nodes-crash", "controllers: 3", false, true).sparesMetadata()).isFalse();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.sunder.harness.search.assess.input;
 
+import java.util.Optional;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
@@ -21,6 +22,12 @@ import java.util.stream.Stream;
 final class ComposeFile {
 
     private static final Pattern CREATE_TOPIC = Pattern.compile("(?<![^;&|\\n])[^;&|\\n]*--create[^;&|\\n]*");
+
+    private static final Pattern SHELL_COMMENT = Pattern.compile("(?m)(?:^|(?<=\\s))#.*$");
+
+    /** An option such as {@code --producer-property acks=0} or {@code -Dspring.kafka.producer.acks=1}. */
+    private static final Pattern ACKS_OPTION =
+            Pattern.compile("(?i)(?:(?<![a-z])acks[=:]\\s?|--(?:request-required-)?acks\\s+)[\"']?(0|1|none|leader)\\b");
 
     private final Path file;
     private final DeclaredCluster deployment;
@@ -45,6 +52,14 @@ final class ComposeFile {
                     .error("Compose merges it with " + override + "; assess the output of 'docker compose config'");
         }
         Map<String, YamlValue> services = YamlPath.entries(document, "services");
+        services.forEach((name, service) -> {
+            String other = deployment.services.put(name, service.location());
+            if (other != null) {
+                throw DeclaredSetting.at(service)
+                        .error("Compose merges it with the service at " + other
+                                + "; assess the output of 'docker compose config'");
+            }
+        });
         services.forEach((name, service) -> readService(name, service, isOneOffJob(name, services.values())));
         deployment.notes.assumed("a container keeps its data when it restarts");
     }
@@ -86,6 +101,7 @@ final class ComposeFile {
                 || (settings.containsKey("zookeeper.connect") && settings.containsKey("advertised.listeners"));
         if (!isNode || oneOffJob) {
             environment.forEach(this::readClientVariable);
+            readAcksOptions(command, "the command of " + name);
             deployment.notes.ignored(name, "services that are not nodes of Kafka");
             return;
         }
@@ -110,13 +126,23 @@ final class ComposeFile {
         }
     }
 
-    /** Takes the weakest {@code acks} of the applications, such as {@code SPRING_KAFKA_PRODUCER_ACKS}. */
+    /** Reads a variable of an application, such as {@code SPRING_KAFKA_PRODUCER_ACKS} or {@code JAVA_OPTS}. */
     private void readClientVariable(String variable, DeclaredSetting value) {
-        if (variable.matches("(?i)[\\w.-]*[._]acks")
-                && value.resolved(variable).value().matches("[01]")) {
-            deployment.producer.merge("acks", value, (one, other) -> one.value().equals("0") ? one : other);
-            deployment.notes.assumed("producers use acks=" + value.value() + ", by " + variable);
+        if (variable.matches("(?i)(?:[\\w.:-]*(?:[._:-]|required))?acks")) {
+            readAcksOptions(value.withValue("acks=" + value.resolved(variable).value()), variable);
+        } else {
+            readAcksOptions(value, variable);
         }
+    }
+
+    /** Takes the weakest {@code acks} of the applications. The names of the values are those of .NET. */
+    private void readAcksOptions(DeclaredSetting text, String source) {
+        ACKS_OPTION.matcher(text.value()).results().forEach(found -> {
+            String acks = found.group(1).matches("(?i)0|none") ? "0" : "1";
+            deployment.producer.merge(
+                    "acks", text.withValue(acks), (one, other) -> one.value().equals("0") ? one : other);
+            deployment.notes.assumed("producers use acks=" + acks + ", by " + source);
+        });
     }
 
     private void addNode(Node node, DeclaredSetting service) {
@@ -207,7 +233,7 @@ final class ComposeFile {
                 .flatMap(key -> YamlPath.items(service, key).stream())
                 .map(variables::interpolate)
                 .toList();
-        String text = words.stream().map(DeclaredSetting::value).collect(Collectors.joining(" "));
+        String text = words.stream().map(word -> SHELL_COMMENT.matcher(word.value()).replaceAll("")).collect(Collectors.joining(" "));
         return (words.isEmpty() ? DeclaredSetting.at(service) : words.get(0))
                 .withValue(text.replaceAll("\\\\\\s", " "));
     }
@@ -229,8 +255,17 @@ final class ComposeFile {
                             ? name.withValue("topic-" + (deployment.topics.size() + 1))
                             : name)
                     .ifPresent(name -> deployment.topics.add(new Topic(
-                            name, arguments(call, "--replication-factor").findFirst(), assignments(call, "--config"))));
+                            name, replicas(call), assignments(call, "--config"))));
         }
+    }
+
+    /** An assignment such as {@code 1:2,2:3} has the replicas of each partition. */
+    private static Optional<DeclaredSetting> replicas(DeclaredSetting call) {
+        return arguments(call, "--replica-assignment")
+                .findFirst()
+                .map(assignment -> assignment.resolved("the replica assignment").value().split(",", -1)[0])
+                .map(first -> call.withValue(Integer.toString(first.split(":", -1).length)))
+                .or(() -> arguments(call, "--replication-factor").findFirst());
     }
 
     private static Map<String, DeclaredSetting> assignments(DeclaredSetting command, String option) {

@@ -9,10 +9,11 @@ import java.util.Map;
  *
  * @param scenario has no faults, no secrets, and nothing that needs a privilege
  * @param ephemeral whether a broker loses its disk whenever it fails or is restarted
+ * @param ephemeralControllers the same for a controller that has a process of its own
  * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
  * @param notes how the scenario differs from the files
  */
-public record Configuration(Scenario scenario, boolean ephemeral, Map<String, String> origins, List<Note> notes) {
+public record Configuration(Scenario scenario, boolean ephemeral, boolean ephemeralControllers, Map<String, String> origins, List<Note> notes) {
 
     /** The key in {@code origins} of the first replication factor below three, of a topic or of the nodes. */
     public static final String FEW_REPLICAS = "replication factor";
@@ -24,11 +25,11 @@ public record Configuration(Scenario scenario, boolean ephemeral, Map<String, St
 
     /** Returns a copy with another scenario. */
     public Configuration with(Scenario changed) {
-        return new Configuration(changed, ephemeral, origins, notes);
+        return new Configuration(changed, ephemeral, ephemeralControllers, origins, notes);
     }
 
-    /** Returns a copy whose brokers keep their disks. */
+    /** Returns a copy whose nodes keep their disks. */
     public Configuration withPersistentStorage() {
-        return new Configuration(scenario, false, origins, notes);
+        return new Configuration(scenario, false, false, origins, notes);
     }
 }

@@ -52,6 +52,10 @@ final class DeclaredCluster {
 
     Optional<DeclaredSetting> metadataVersion = Optional.empty();
 
+
+    /** The places of the services of all Compose files, by name. */
+    final Map<String, String> services = new LinkedHashMap<>();
+
     final Notes notes = new Notes();
 
     static ScenarioException usesZooKeeper(String origin) {

@@ -86,7 +86,8 @@ final class DeploymentScenario {
         if (testedControllers.size() < controllers.size()) {
             notes.scaled(MAX_CONTROLLERS + " of " + controllers.size() + " controllers");
         }
-        if (controllers.size() < 3 && controllers.stream().anyMatch(node -> node.ephemeral() && !node.broker())) {
+        boolean ephemeralControllers = controllers.stream().anyMatch(node -> node.ephemeral() && !node.broker());
+        if (controllers.size() < 3 && ephemeralControllers) {
             throw new ScenarioException(
                     source,
                     "one restart of a controller loses all topics, since its storage is ephemeral and the quorum has"
@@ -95,6 +96,10 @@ final class DeploymentScenario {
         boolean ephemeral = brokers.stream().anyMatch(Node::ephemeral);
         if (ephemeral) {
             notes.assumed("with ephemeral storage, every broker loses its disk whenever it fails or is restarted");
+        }
+        if (ephemeralControllers) {
+            notes.assumed("the controllers keep their disks; their storage is ephemeral, so replacing most of them at"
+                    + " once would lose all topics");
         }
         Scenario empty = ScenarioFile.parse("configuration", EMPTY);
         Scenario scenario = empty.withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
@@ -109,7 +114,7 @@ final class DeploymentScenario {
                         .with(Workload.CONSUMER, consumer));
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer," + " one consumer, and one partition of offsets");
-        return new Configuration(scenario, ephemeral, origins, notes.list());
+        return new Configuration(scenario, ephemeral, ephemeralControllers, origins, notes.list());
     }
 
     /** A version such as {@code 3.9} stands for its last level. An old one lacks features such as eligible leaders. */

@@ -170,6 +170,48 @@ class ConfigurationFilesTest {
         assertThat(scenario.workload().get(Workload.PRODUCER)).containsEntry("acks", "1");
     }
 
+    private static final String THREE_NODES = """
+            x-node: &node {environment: {KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_DEFAULT_REPLICATION_FACTOR: 3}}
+            services:
+              one: *node
+              two: *node
+              three: *node
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            environment: {Kafka__Producer__Acks: Leader}                          | 1
+            environment: {ACKS: '1'}                                              | 1
+            environment: {JAVA_OPTS: -Dspring.kafka.producer.acks=1}              | 1
+            command: kafka-console-producer.sh --producer-property acks=0         | 0
+            environment: {ACKS: all, RACKS: '1', OPTIONS: racks=1 acks=10}        | all
+            """)
+    void weakAcksOfAnApplicationAreFound(String service, String acks) throws IOException {
+        add("compose.yaml", THREE_NODES + "  shop: {" + service + "}");
+
+        assertThat(read().scenario().workload().get(Workload.PRODUCER).getOrDefault("acks", "all")).isEqualTo(acks);
+    }
+
+    @Test
+    void anAssignmentGivesTheReplicasAndACommentCreatesNoTopic() throws IOException {
+        add("compose.yaml", THREE_NODES + """
+                  setup:
+                    command: |
+                      # kafka-topics.sh --create --topic old --replication-factor 3
+                      kafka-topics.sh --create --topic pay --replica-assignment 1,2,3
+                """);
+
+        assertThat(read().scenario().topics()).containsExactly(new TopicSpec("pay", 1, 1, List.of(), Map.of()));
+    }
+
+    @Test
+    void anOverlayIsNotDropped() throws IOException {
+        add("compose.yaml", THREE_NODES);
+        add("compose.prod.yaml", "services: {one: {environment: {KAFKA_DEFAULT_REPLICATION_FACTOR: 1}}}");
+
+        assertThatThrownBy(this::read).hasMessageContainingAll("compose.prod.yaml:1", "docker compose config");
+    }
+
     @Test
     void bitnamiIgnoresAVariableWithoutItsPrefix() throws IOException {
         add("compose.yaml", """
