@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import java.util.Collection;
@@ -31,7 +32,9 @@ public final class ClientProgress {
 
     /** A producer, a transactional id, a consumer or a group. */
     public final class Client {
-        private final String name;
+        /** The name of its latest Kafka client, as in the verdict. A stale value would do no harm. */
+        private String name;
+
         private final List<String> steps;
         private final boolean reads;
         private final Set<String> done = ConcurrentHashMap.newKeySet();
@@ -43,6 +46,10 @@ public final class ClientProgress {
             this.name = name;
             this.steps = List.copyOf(steps);
             this.reads = reads;
+        }
+
+        void servedBy(String clientId) {
+            name = ClientNames.ofClientId(clientId);
         }
 
         /** Records that the client advanced in a partition, or committed under a transactional id. */

@@ -81,6 +81,7 @@ public final class ProducerSession {
     /** Counts the acknowledgements of this producer as progress of a client. */
     public void reportTo(ClientProgress.Client owner) {
         client = Optional.of(owner);
+        recording.serves(owner);
     }
 
     /** Returns whether the producer must be replaced. */

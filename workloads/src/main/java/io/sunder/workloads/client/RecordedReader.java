@@ -76,12 +76,13 @@ public abstract class RecordedReader {
         recorded(
                 (type, error) -> history.subscribe(type, process, group, records.topicNames(), autoCommit, error),
                 joining);
-        reportTo(recording.progress().group(group, records.names()));
+        client = Optional.of(recording.progress().group(group, records.names()));
     }
 
     /** Counts the records that this consumer receives as progress of a client. */
     public final void reportTo(ClientProgress.Client owner) {
         client = Optional.of(owner);
+        recording.serves(owner);
     }
 
     /** Returns whether partitions were added that this consumer was not opened for. */

@@ -115,6 +115,11 @@ public final class Recording {
         return new Recording(this, id);
     }
 
+    /** Gives the name of this view's client to the worker that it serves. */
+    void serves(ClientProgress.Client worker) {
+        clientId.ifPresent(worker::servedBy);
+    }
+
     /** Returns the history, for events that are not counted. */
     public HistoryRecorder history() {
         return history;

@@ -405,7 +405,7 @@ class FaultSchedulerTest {
         clock.runUntilMs(1000);
 
         assertEquals(List.of("550 begin"), calls);
-        assertEquals("512 sends are acknowledged at 250ms", value("f1 begin").get("trigger"));
+        assertEquals("512 sends are acknowledged, 300ms ago", value("f1 begin").get("trigger"));
     }
 
     @Test
