@@ -1,5 +1,8 @@
 package io.sunder.harness.search.assess;
 
+import io.sunder.workloads.workload.GroupWorkload;
+import io.sunder.harness.fault.nemesis.EventFilter;
+import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -185,6 +188,7 @@ final class FailureScenario {
                         || spec.fault().selectors().stream().noneMatch(Selector::isFollower))
                 .map(spec -> spec.withFault(spec.fault().mapSelectors(this::moved)))
                 .flatMap(this::onStorage)
+                .map(spec -> afterFirstCommit(spec, written.limits().time()))
                 .toList();
         Scenario scenario = base.withName(name)
                 .withSeed(seed)
@@ -197,6 +201,19 @@ final class FailureScenario {
                                 "(?<!name: )(?<![\\w.-])"
                                         + Pattern.quote(written.partitions().get(0)) + "(?![\\w.-])",
                                 Matcher.quoteReplacement(subject.name() + "-0"));
+    }
+
+    /**
+     * On real nodes, a group can take long to join. A failure that comes earlier delays no read, so its time counts
+     * from the group's first commit.
+     */
+    private FaultSpec afterFirstCommit(FaultSpec spec, Duration limit) {
+        boolean hasGroup = base.workload().kind() instanceof GroupWorkload && base.workload().get(Workload.CONSUMERS) > 0;
+        if (simulated || !hasGroup || !(spec.anchor() instanceof Anchor.At at)) {
+            return spec;
+        }
+        var commit = new EventCondition(EventFilter.request("OffsetCommit"), 1, Optional.empty(), Optional.empty());
+        return spec.withAnchor(new Anchor.On(commit, at.time(), limit));
     }
 
     /** A rack stands for the leader's zone, and a list of all nodes or brokers for all of this cluster. */

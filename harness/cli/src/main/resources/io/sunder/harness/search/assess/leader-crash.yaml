@@ -5,5 +5,6 @@ max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s
 faults:
-  - {id: in-flight, at: 4s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 500ms, optional: true}
+  # The stall must outlast the kill, which can take a second in a container.
+  - {id: in-flight, at: 4s, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 3s, optional: true}
   - {id: crash, at: 4300ms, kill: leader(orders-0), restart-after: 25s}

@@ -72,6 +72,13 @@ class FailureScenarioTest {
     }
 
     @Test
+    void onRealNodesAFailureWaitsUntilTheGroupReads() {
+        String cluster = "workload: {name: group}";
+        assertThat(of("disk-lost", cluster, false, false).text("a", 1)).contains("OffsetCommit").doesNotContain("at: 4s");
+        assertThat(of("disk-lost", cluster, false, true).text("a", 1)).contains("at: 4s");
+    }
+
+    @Test
     void rolesAndTriggersReferToTheTopicWithTheMostReplicas() {
         String cluster = "topics: [{name: orders, replication-factor: 1}, {name: paid}]";
         assertThat(of("cut-followers-crash", cluster, false, true).text("a", 1))
