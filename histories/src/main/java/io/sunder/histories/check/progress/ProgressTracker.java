@@ -221,7 +221,9 @@ public final class ProgressTracker implements HistoryVisitor {
      */
     public List<PendingClient> pendingClients() {
         return Stream.concat(awaitedDuringOutage.stream(), awaited.orElse(List.of()).stream())
-                .filter(client -> !client.reads() || client.steps().isEmpty() || !client.steps().stream().allMatch(reads::isPassing))
+                .filter(client -> !client.reads()
+                        || client.steps().isEmpty()
+                        || !client.steps().stream().allMatch(reads::isPassing))
                 .toList();
     }
 

@@ -1,8 +1,5 @@
 package io.sunder.harness.search.assess;
 
-import io.sunder.workloads.workload.GroupWorkload;
-import io.sunder.harness.fault.nemesis.EventFilter;
-import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -13,6 +10,8 @@ import io.sunder.harness.fault.disk.DataLossFault;
 import io.sunder.harness.fault.disk.DataLossFault.Scope;
 import io.sunder.harness.fault.disk.PowerLossFault;
 import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.EventCondition;
+import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.RollingFault;
@@ -22,6 +21,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.harness.search.assess.input.Configuration;
+import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +107,8 @@ final class FailureScenario {
         if (sparesOnlyMetadataLog()) {
             remarks.add("the run spares the metadata log; without it, fewer than three controllers lose all topics");
         } else if (stopsEphemeralQuorum()) {
-            remarks.add("the run spares the controllers' disks; with their ephemeral storage, all topics would be lost");
+            remarks.add(
+                    "the run spares the controllers' disks; with their ephemeral storage, all topics would be lost");
         } else if (separatesControllers()) {
             remarks.add("the controllers have their own processes and keep their disks, as a voter must");
         }
@@ -149,7 +150,8 @@ final class FailureScenario {
                 .filter(Selector::isController)
                 .distinct()
                 .count();
-        return configuration.ephemeralControllers() && 2 * stopped > base.cluster().controllers();
+        return configuration.ephemeralControllers()
+                && 2 * stopped > base.cluster().controllers();
     }
 
     private boolean separatesControllers() {
@@ -208,7 +210,8 @@ final class FailureScenario {
      * from the group's first commit.
      */
     private FaultSpec afterFirstCommit(FaultSpec spec, Duration limit) {
-        boolean hasGroup = base.workload().kind() instanceof GroupWorkload && base.workload().get(Workload.CONSUMERS) > 0;
+        boolean hasGroup = base.workload().kind() instanceof GroupWorkload
+                && base.workload().get(Workload.CONSUMERS) > 0;
         if (simulated || !hasGroup || !(spec.anchor() instanceof Anchor.At at)) {
             return spec;
         }

@@ -1,7 +1,5 @@
 package io.sunder.harness.search.assess;
 
-import org.apache.kafka.common.config.TopicConfig;
-import java.util.Map;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
@@ -9,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * Assigns replicas so that one failure hits the first partition of every topic alike. As in Kafka (KIP-36), a partition
@@ -36,7 +36,9 @@ final class Placement {
     private static int minIsr(Scenario scenario, int broker) {
         Map<String, String> properties = scenario.cluster().properties();
         String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
-        String value = properties.getOrDefault(name + "@" + broker, properties.getOrDefault(name, "1")).strip();
+        String value = properties
+                .getOrDefault(name + "@" + broker, properties.getOrDefault(name, "1"))
+                .strip();
         return value.matches("\\d{1,9}") ? Integer.parseInt(value) : 1;
     }
 

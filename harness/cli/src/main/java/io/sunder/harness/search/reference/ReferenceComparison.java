@@ -358,7 +358,8 @@ public final class ReferenceComparison {
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             TrialResult result = Objects.requireNonNull(latest.get(question.key));
-            boolean continued = result.isUndecided() && questions.evidence(question).needsAnotherJob();
+            boolean continued =
+                    result.isUndecided() && questions.evidence(question).needsAnotherJob();
             if (continued || question.answer == Kind.REGRESSION) {
                 byKind.putIfAbsent(
                         Map.entry(question.cause(), question.finding.sizes().keySet()),

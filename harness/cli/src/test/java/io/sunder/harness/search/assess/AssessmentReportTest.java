@@ -33,7 +33,8 @@ class AssessmentReportTest {
             """)
     void onlyASurvivedFailureOrOneThatIsNotRequiredPasses(
             boolean required, Status verdict, long lost, boolean permitted, Status expected, String headline) {
-        Configuration configuration = new Configuration(ScenarioFile.parse("a", "name: a"), false, false, Map.of(), List.of());
+        Configuration configuration =
+                new Configuration(ScenarioFile.parse("a", "name: a"), false, false, Map.of(), List.of());
         Failure failure = Failure.standard().get(0);
         FailureRun run = new FailureRun(
                 new FailureScenario(failure, configuration, true),

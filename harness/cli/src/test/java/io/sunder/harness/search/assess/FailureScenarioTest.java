@@ -26,7 +26,11 @@ class FailureScenarioTest {
                         .findFirst()
                         .orElseThrow(),
                 new Configuration(
-                        ScenarioFile.parse("a", "{name: a, " + cluster + "}"), ephemeral, ephemeral, Map.of(), List.of()),
+                        ScenarioFile.parse("a", "{name: a, " + cluster + "}"),
+                        ephemeral,
+                        ephemeral,
+                        Map.of(),
+                        List.of()),
                 simulated);
     }
 
@@ -66,15 +70,20 @@ class FailureScenarioTest {
 
     @Test
     void aLossIsPermittedIfMostControllersWithEphemeralStorageStop() {
-        assertThat(of("all-nodes-crash", "controllers: 3", true, true).sparesMetadata()).isTrue();
-        assertThat(of("controller-crash", "controllers: 3", true, true).sparesMetadata()).isFalse();
-        assertThat(of("all-nodes-crash", "controllers: 3", false, true).sparesMetadata()).isFalse();
+        assertThat(of("all-nodes-crash", "controllers: 3", true, true).sparesMetadata())
+                .isTrue();
+        assertThat(of("controller-crash", "controllers: 3", true, true).sparesMetadata())
+                .isFalse();
+        assertThat(of("all-nodes-crash", "controllers: 3", false, true).sparesMetadata())
+                .isFalse();
     }
 
     @Test
     void onRealNodesAFailureWaitsUntilTheGroupReads() {
         String cluster = "workload: {name: group}";
-        assertThat(of("disk-lost", cluster, false, false).text("a", 1)).contains("OffsetCommit").doesNotContain("at: 4s");
+        assertThat(of("disk-lost", cluster, false, false).text("a", 1))
+                .contains("OffsetCommit")
+                .doesNotContain("at: 4s");
         assertThat(of("disk-lost", cluster, false, true).text("a", 1)).contains("at: 4s");
     }
 

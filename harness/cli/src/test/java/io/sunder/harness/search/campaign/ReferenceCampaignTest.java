@@ -327,7 +327,8 @@ class ReferenceCampaignTest {
 
     @Test
     void aRegressionFailsTheNextNightAlthoughItsOwnRunsPass() throws Exception {
-        Behaviour exceptNextNight = run -> run.seed() == 2 ? List.of() : always(LOST_WRITE).apply(run);
+        Behaviour exceptNextNight =
+                run -> run.seed() == 2 ? List.of() : always(LOST_WRITE).apply(run);
         expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
 
         seeds = "2";

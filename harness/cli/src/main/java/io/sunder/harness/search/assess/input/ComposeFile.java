@@ -1,6 +1,5 @@
 package io.sunder.harness.search.assess.input;
 
-import java.util.Optional;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.search.assess.input.DeclaredCluster.Node;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,8 +26,8 @@ final class ComposeFile {
     private static final Pattern SHELL_COMMENT = Pattern.compile("(?m)(?:^|(?<=\\s))#.*$");
 
     /** An option such as {@code --producer-property acks=0} or {@code -Dspring.kafka.producer.acks=1}. */
-    private static final Pattern ACKS_OPTION =
-            Pattern.compile("(?i)(?:(?<![a-z])acks[=:]\\s?|--(?:request-required-)?acks\\s+)[\"']?(0|1|none|leader)\\b");
+    private static final Pattern ACKS_OPTION = Pattern.compile(
+            "(?i)(?:(?<![a-z])acks[=:]\\s?|--(?:request-required-)?acks\\s+)[\"']?(0|1|none|leader)\\b");
 
     private final Path file;
     private final DeclaredCluster deployment;
@@ -233,7 +233,9 @@ final class ComposeFile {
                 .flatMap(key -> YamlPath.items(service, key).stream())
                 .map(variables::interpolate)
                 .toList();
-        String text = words.stream().map(word -> SHELL_COMMENT.matcher(word.value()).replaceAll("")).collect(Collectors.joining(" "));
+        String text = words.stream()
+                .map(word -> SHELL_COMMENT.matcher(word.value()).replaceAll(""))
+                .collect(Collectors.joining(" "));
         return (words.isEmpty() ? DeclaredSetting.at(service) : words.get(0))
                 .withValue(text.replaceAll("\\\\\\s", " "));
     }
@@ -254,8 +256,8 @@ final class ComposeFile {
                     .map(name -> name.value().contains("${")
                             ? name.withValue("topic-" + (deployment.topics.size() + 1))
                             : name)
-                    .ifPresent(name -> deployment.topics.add(new Topic(
-                            name, replicas(call), assignments(call, "--config"))));
+                    .ifPresent(name ->
+                            deployment.topics.add(new Topic(name, replicas(call), assignments(call, "--config"))));
         }
     }
 
@@ -263,7 +265,8 @@ final class ComposeFile {
     private static Optional<DeclaredSetting> replicas(DeclaredSetting call) {
         return arguments(call, "--replica-assignment")
                 .findFirst()
-                .map(assignment -> assignment.resolved("the replica assignment").value().split(",", -1)[0])
+                .map(assignment ->
+                        assignment.resolved("the replica assignment").value().split(",", -1)[0])
                 .map(first -> call.withValue(Integer.toString(first.split(":", -1).length)))
                 .or(() -> arguments(call, "--replication-factor").findFirst());
     }

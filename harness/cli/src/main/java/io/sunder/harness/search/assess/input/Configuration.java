@@ -13,7 +13,12 @@ import java.util.Map;
  * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
  * @param notes how the scenario differs from the files
  */
-public record Configuration(Scenario scenario, boolean ephemeral, boolean ephemeralControllers, Map<String, String> origins, List<Note> notes) {
+public record Configuration(
+        Scenario scenario,
+        boolean ephemeral,
+        boolean ephemeralControllers,
+        Map<String, String> origins,
+        List<Note> notes) {
 
     /** The key in {@code origins} of the first replication factor below three, of a topic or of the nodes. */
     public static final String FEW_REPLICAS = "replication factor";

@@ -131,6 +131,7 @@ public final class ConfigurationFiles {
         if (!scenario.equals(written)) {
             notes.ignored("faults, claim, expect", "the scenario gives only the configuration");
         }
-        return new Configuration(scenario.withTarget(target.orElse(written.target())), false, false, Map.of(), notes.list());
+        return new Configuration(
+                scenario.withTarget(target.orElse(written.target())), false, false, Map.of(), notes.list());
     }
 }

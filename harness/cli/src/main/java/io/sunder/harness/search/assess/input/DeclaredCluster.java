@@ -52,7 +52,6 @@ final class DeclaredCluster {
 
     Optional<DeclaredSetting> metadataVersion = Optional.empty();
 
-
     /** The places of the services of all Compose files, by name. */
     final Map<String, String> services = new LinkedHashMap<>();
 

@@ -189,7 +189,8 @@ class ConfigurationFilesTest {
     void weakAcksOfAnApplicationAreFound(String service, String acks) throws IOException {
         add("compose.yaml", THREE_NODES + "  shop: {" + service + "}");
 
-        assertThat(read().scenario().workload().get(Workload.PRODUCER).getOrDefault("acks", "all")).isEqualTo(acks);
+        assertThat(read().scenario().workload().get(Workload.PRODUCER).getOrDefault("acks", "all"))
+                .isEqualTo(acks);
     }
 
     @Test
