@@ -125,7 +125,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
     /** Wraps the lines at words if the output is a terminal. */
     private static void print(String text) {
-        try (Console console = StandardOutput.console(System.out)) {
+        try (Console console = StandardOutput.console()) {
             text.lines().forEach(console::result);
         }
     }

@@ -110,7 +110,7 @@ public final class ReportCommand implements Callable<Integer> {
                         "logs do not show what clients sent and received, or which losses the settings allow")
                 .addAll(Rank.IMPORTANT, "note", read.notes(), 1)
                 .addPath("report", report);
-        try (Console console = StandardOutput.console(System.out)) {
+        try (Console console = StandardOutput.console()) {
             console.verbatim(console.render(summary));
         }
         return Outcome.UNKNOWN.exitCode();
