@@ -41,7 +41,7 @@ public record CrashPointSummary(
 
     /** Returns the summary in a run directory, if it has one. */
     public static Optional<CrashPointSummary> read(Path run) throws IOException {
-        return StateFile.read(file(run), content -> StateFile.json(content, CrashPointSummary.class));
+        return StateFile.readJson(file(run), CrashPointSummary.class);
     }
 
     public static Path file(Path run) {

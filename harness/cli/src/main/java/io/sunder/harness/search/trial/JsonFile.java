@@ -21,7 +21,7 @@ public final class JsonFile {
      */
     public static <T> Optional<T> read(Path file, Class<T> type) {
         try {
-            return StateFile.read(file, content -> StateFile.json(content, type));
+            return StateFile.readJson(file, type);
         } catch (IOException e) {
             throw new RunException(IoReason.of(e) + "; delete it, or choose another directory", e);
         }

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Replaces files atomically. Readers see either the old or the complete new content, even after a process crash, on a
@@ -29,6 +30,11 @@ public final class AtomicFile {
 
     public static void write(Path file, byte[] content) throws IOException {
         replace(file, content);
+    }
+
+    /** Writes a value as indented JSON. */
+    public static void writeJson(Path file, Object value) throws IOException {
+        write(file, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n");
     }
 
     /** Writes text that contains secrets. The file is readable only by its owner from the moment it is created. */

@@ -60,6 +60,11 @@ public final class StateFile {
         return read(file, content -> new String(content, StandardCharsets.UTF_8));
     }
 
+    /** Returns the value in a JSON file, or empty if the file does not exist. See {@link #json}. */
+    public static <T> Optional<T> readJson(Path file, Class<T> type) throws IOException {
+        return read(file, content -> json(content, type));
+    }
+
     /** Parses JSON in which neither the document, nor a required field, nor an element may be null. */
     public static <T> T json(byte[] content, Class<T> type) throws IOException {
         T value = JSON.readValue(content, type);

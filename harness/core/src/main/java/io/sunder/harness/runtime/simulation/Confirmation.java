@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The file {@value #FILE} of a simulated run: how often its finding has shown in replays on real nodes. */
 public record Confirmation(List<ConfirmationAttempt> attempts) {
@@ -39,7 +38,7 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
 
     /** Returns the confirmation in a run directory, which has no attempts if there is no file. */
     public static Confirmation read(Path runDirectory) throws IOException {
-        return StateFile.read(runDirectory.resolve(FILE), content -> StateFile.json(content, Confirmation.class))
+        return StateFile.readJson(runDirectory.resolve(FILE), Confirmation.class)
                 .orElse(new Confirmation(List.of()));
     }
 
@@ -68,8 +67,6 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(
-                runDirectory.resolve(FILE),
-                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
     }
 }

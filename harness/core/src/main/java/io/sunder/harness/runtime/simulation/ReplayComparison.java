@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The comparison of a simulated run with a replay of its scenario and seed. That of a finding's automatic replay is
@@ -100,12 +99,10 @@ public record ReplayComparison(boolean exact, List<String> differences) {
 
     /** Returns the result of a run's automatic replay, if it had one. */
     public static Optional<ReplayComparison> read(Path runDirectory) throws IOException {
-        return StateFile.read(runDirectory.resolve(FILE), content -> StateFile.json(content, ReplayComparison.class));
+        return StateFile.readJson(runDirectory.resolve(FILE), ReplayComparison.class);
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(
-                runDirectory.resolve(FILE),
-                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
     }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The file {@value #FILE} of a simulated run. The same scenario and seed give the same hashes with the same builds.
@@ -49,12 +48,10 @@ public record SimulationRecord(
 
     /** Returns the record in a run directory, or empty if the run was not simulated. */
     public static Optional<SimulationRecord> read(Path runDirectory) throws IOException {
-        return StateFile.read(runDirectory.resolve(FILE), content -> StateFile.json(content, SimulationRecord.class));
+        return StateFile.readJson(runDirectory.resolve(FILE), SimulationRecord.class);
     }
 
     public void write(Path runDirectory) throws IOException {
-        AtomicFile.write(
-                runDirectory.resolve(FILE),
-                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        AtomicFile.writeJson(runDirectory.resolve(FILE), this);
     }
 }
