@@ -58,11 +58,6 @@ public final class HtmlTemplates {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** Returns a text such as {@code 1 fault} or {@code 2,363 events}. */
-    static String counted(long count, String noun) {
-        return grouped(count) + " " + noun + (count == 1 ? "" : "s");
-    }
-
     /** Quotes an argument for a shell, if necessary. */
     public static String shellQuote(String argument) {
         return argument.matches("[A-Za-z0-9_./:=,@%+-]+")

@@ -1,7 +1,7 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.HtmlTemplates.counted;
 import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.histories.verdict.GuaranteeText.counted;
 
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.diagnosis.ViolationGroup;

@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import static io.sunder.harness.report.HtmlTemplates.counted;
+import static io.sunder.histories.verdict.GuaranteeText.counted;
 
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;

@@ -5,8 +5,6 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.search.trial.TrialResult.Status;
 import io.sunder.histories.history.SunderException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Runs trials, several at a time. An exception in a trial becomes the result of that trial, with the status
@@ -213,8 +212,7 @@ public final class TrialRunner {
 
     /** Uses standard error, because the run's directory may not exist yet, and a search may delete it. */
     private static void printStackTrace(TrialKey trial, RuntimeException error) {
-        StringWriter stackTrace = new StringWriter();
-        error.printStackTrace(new PrintWriter(stackTrace));
+        String stackTrace = ExceptionUtils.getStackTrace(error);
         System.err.print(SecretSettings.maskedText(
                 "sunder: unexpected error in " + trial.scenario() + " seed " + trial.seed() + ": " + stackTrace));
     }

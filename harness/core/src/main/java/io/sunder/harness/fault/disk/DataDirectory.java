@@ -46,7 +46,9 @@ public final class DataDirectory {
         List<Loss> losses = new ArrayList<>();
         for (Path logDir : logDirs()) {
             for (Path partition : partitions(logDir)) {
-                losses.add(new Loss(name(partition), firstBaseOffset(partition), 0, logBytes(partition)));
+                long firstOffset = new LogSegments(partition)
+                        .baseOffsets().stream().findFirst().orElse(0L);
+                losses.add(new Loss(name(partition), firstOffset, 0, logBytes(partition)));
             }
         }
         if (losses.stream().allMatch(loss -> loss.bytes() == 0) && !Files.exists(path.resolve(META_PROPERTIES))) {
@@ -64,15 +66,6 @@ public final class DataDirectory {
             DirectoryTree.delete(entry);
         }
         return losses;
-    }
-
-    private static long firstBaseOffset(Path partition) throws IOException {
-        return list(partition).stream()
-                .map(DataDirectory::name)
-                .filter(name -> name.matches("0\\d{19}\\.log"))
-                .mapToLong(name -> Long.parseLong(name.substring(0, name.indexOf('.'))))
-                .min()
-                .orElse(0);
     }
 
     /**

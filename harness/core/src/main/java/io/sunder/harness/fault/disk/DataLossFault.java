@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /**
  * Kills brokers with SIGKILL and deletes data from their disks. The heal restarts them. The witness lists the lost
@@ -155,13 +154,10 @@ public record DataLossFault(Scope scope, Selector nodes) implements Fault {
                     .sorted(Comparator.comparingLong(Loss::bytes).reversed())
                     .toList();
             String how = scope == Scope.EVERYTHING ? "were deleted" : "had not been fsynced and are gone";
-            String listed = largestFirst.stream()
-                    .limit(MAX_LISTED_PARTITIONS)
-                    .map(DataLossInjection::describe)
-                    .collect(Collectors.joining(", "));
-            int unlisted = largestFirst.size() - MAX_LISTED_PARTITIONS;
+            List<String> descriptions =
+                    largestFirst.stream().map(DataLossInjection::describe).toList();
             return largestFirst.stream().mapToLong(Loss::bytes).sum() + " bytes of records of " + largestFirst.size()
-                    + " partitions " + how + ": " + listed + (unlisted > 0 ? " and " + unlisted + " more" : "");
+                    + " partitions " + how + ": " + abbreviate(descriptions, MAX_LISTED_PARTITIONS);
         }
 
         private static String describe(Loss loss) {

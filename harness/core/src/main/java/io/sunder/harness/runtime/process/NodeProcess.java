@@ -10,7 +10,6 @@ import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
@@ -216,12 +215,7 @@ final class NodeProcess extends ClusterNode {
 
     @Override
     protected void setClock(Duration skew) {
-        Path directory = files().directory();
-        try {
-            AtomicFile.write(directory.resolve(NodeClock.OFFSET_FILE), NodeClock.setting(skew));
-        } catch (IOException e) {
-            throw new ClusterException("the clock of the node in " + directory + " cannot be set: " + e, e);
-        }
+        writeFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
     }
 
     /** Uses the node's latest report, which is a fraction of a second old if the node is running. */
