@@ -123,7 +123,9 @@ public abstract class ClusterNode {
     }
 
     /** Sets the node's clock; see {@link NodeClock#setting}. */
-    protected abstract void setClock(Duration skew);
+    protected void setClock(Duration skew) {
+        writeFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
+    }
 
     /** Returns the clock offset that the running process reports. */
     protected abstract Duration reportedClockSkew();

@@ -194,11 +194,6 @@ final class NodeContainer extends ClusterNode {
     }
 
     @Override
-    protected void setClock(Duration skew) {
-        writeFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
-    }
-
-    @Override
     public void writeFile(String name, String text) {
         container.files().put(ContainerSetup.HOME, Map.of(name, text.getBytes(StandardCharsets.UTF_8)));
     }

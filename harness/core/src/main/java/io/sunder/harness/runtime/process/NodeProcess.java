@@ -213,11 +213,6 @@ final class NodeProcess extends ClusterNode {
         return change.apply(disk.map(MountedDisk::files).orElseGet(() -> files().data()));
     }
 
-    @Override
-    protected void setClock(Duration skew) {
-        writeFile(NodeClock.OFFSET_FILE, NodeClock.setting(skew));
-    }
-
     /** Uses the node's latest report, which is a fraction of a second old if the node is running. */
     @Override
     protected Duration reportedClockSkew() {
