@@ -4,7 +4,6 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
 import io.sunder.harness.fault.nemesis.RunProgress;
-import io.sunder.harness.link.LinkId;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.observe.Observer;
 import io.sunder.harness.scenario.Scenario;
@@ -12,7 +11,6 @@ import io.sunder.histories.history.write.HistoryRecorder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Callbacks for the phases of a run. A listener decides when the workload ends, and may inject unscheduled faults. */
 public interface RunListener {
@@ -50,7 +48,6 @@ public interface RunListener {
      * @param scenario the scenario, including generated random faults
      * @param firstOffsets the end offset of each existing partition before the run
      * @param cluster the nodes; change them only through the nemesis, so that the history records it
-     * @param links all links of the mesh
      * @param roles the current leaders, coordinators and controller
      * @param nemesis injects and heals faults
      * @param progress the workload's progress
@@ -61,16 +58,13 @@ public interface RunListener {
             Scenario scenario,
             Map<String, Long> firstOffsets,
             BrokerCluster cluster,
-            Set<LinkId> links,
             Roles roles,
             FaultScheduler nemesis,
             RunProgress progress,
-
             Observer observer,
             HistoryRecorder history) {
         public LiveRun {
             firstOffsets = Map.copyOf(firstOffsets);
-            links = Set.copyOf(links);
         }
     }
 }

@@ -232,15 +232,7 @@ public final class WorkloadPhase {
 
     private LiveRun liveRun(FaultScheduler nemesis, RunSignals signals) {
         return new LiveRun(
-                scenario,
-                firstOffsets,
-                bed.cluster(),
-                bed.mesh().links(),
-                roles,
-                nemesis,
-                signals,
-                observer,
-                journal.recorder());
+                scenario, firstOffsets, bed.cluster(), roles, nemesis, signals, observer, journal.recorder());
     }
 
     /** Shows the live status until the listener ends the run or a stop is requested. */
