@@ -54,7 +54,7 @@ class KafkaAsDistributedIT {
                                         .filter(jar ->
                                                 !jar.getFileName().toString().startsWith("log4j-")),
                         new MavenClassPath(OLD_VERSION, progress)
-                                .resolveTools().stream()
+                                .resolve(List.of("org.apache.kafka:kafka-tools:" + OLD_VERSION)).stream()
                                         .filter(jar ->
                                                 jar.getFileName().toString().contains("reload4j")))
                 .toList();

@@ -43,11 +43,6 @@ public final class ClusterNames {
     private final int instances;
     private final Optional<Application> application;
 
-    /** Creates the names of a scenario without internal topics. Partitions are named {@code topic-number}. */
-    public ClusterNames(Collection<String> partitions, int brokers, int controllers) {
-        this(partitions, List.of(), brokers, controllers);
-    }
-
     /**
      * Creates the names of a scenario.
      *

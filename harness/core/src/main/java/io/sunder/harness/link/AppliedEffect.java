@@ -93,10 +93,6 @@ public final class AppliedEffect implements AutoCloseable {
         return link.endpoint().id();
     }
 
-    public LinkEffect effect() {
-        return effect;
-    }
-
     /** Undoes the effect. Idempotent. Throws {@link LinkException} if the engine fails. */
     public void heal() {
         synchronized (link) {

@@ -23,11 +23,6 @@ import java.util.stream.Stream;
  */
 record Engines(
         List<EngineApi> all, Function<LinkId, EngineApi> selector, Optional<RealToxiproxy> toxiproxy, Closeable owned) {
-    /** Uses an existing engine. */
-    static Engines one(EngineAddress api) {
-        EngineApi engine = new EngineApi(api);
-        return new Engines(List.of(engine), link -> engine, Optional.empty(), () -> {});
-    }
 
     /** Starts an engine in this process. */
     static Engines embedded(long seed) {

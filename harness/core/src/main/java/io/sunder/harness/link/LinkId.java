@@ -22,16 +22,6 @@ public record LinkId(String from, String to) implements Comparable<LinkId> {
         requirePart(to);
     }
 
-    /** Parses {@code FROM>TO}; throws {@link IllegalArgumentException} for anything else. */
-    public static LinkId parse(String text) {
-        int arrow = text.indexOf('>');
-        if (arrow < 0) {
-            throw new IllegalArgumentException("a link is written FROM>TO, such as 2>1 or client>1, not: " + text);
-        }
-        return new LinkId(
-                text.substring(0, arrow).strip(), text.substring(arrow + 1).strip());
-    }
-
     /**
      * Removes the port suffix. A node with several peer ports has a proxy for each: {@code 2>1.raft} is part of
      * {@code 2>1}.

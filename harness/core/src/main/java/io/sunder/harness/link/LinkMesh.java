@@ -70,11 +70,6 @@ public final class LinkMesh implements AutoCloseable {
         }
     }
 
-    /** Creates a mesh on an existing engine. */
-    public static LinkMesh connect(EngineAddress api) {
-        return new LinkMesh(reachable(Engines.one(api)));
-    }
-
     /** Creates a mesh on existing engines, whose API addresses are keyed by the {@code from} of their links. */
     public static LinkMesh connect(Map<String, EngineAddress> apis, Optional<RealToxiproxy> toxiproxy) {
         return new LinkMesh(reachable(Engines.each(apis, toxiproxy)));

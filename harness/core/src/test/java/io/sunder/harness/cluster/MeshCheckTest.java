@@ -9,6 +9,7 @@ import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,6 +127,6 @@ class MeshCheckTest {
     }
 
     private static LinkId link(String text) {
-        return LinkId.parse(text);
+        return LinkIds.parse(text);
     }
 }

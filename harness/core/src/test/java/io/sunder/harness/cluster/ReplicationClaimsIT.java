@@ -11,7 +11,7 @@ import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkEndpoint;
-import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.runtime.process.ProcessCluster;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
@@ -369,7 +369,7 @@ class ReplicationClaimsIT {
     }
 
     private AppliedEffect cut(String link) {
-        return mesh.apply(LinkId.parse(link), new Cut(), Direction.BOTH);
+        return mesh.apply(LinkIds.parse(link), new Cut(), Direction.BOTH);
     }
 
     private void write(int records, int bytes) throws Exception {

@@ -25,7 +25,8 @@ public final class FaultFixture {
                 .orElseThrow()
                 .read(
                         kind.getValue(),
-                        new ClusterNames(List.of("orders-0", "orders-1"), 3, controllers).withAnyInstances());
+                        new ClusterNames(List.of("orders-0", "orders-1"), List.of(), 3, controllers)
+                                .withAnyInstances());
     }
 
     public FaultContext on(LinkMesh mesh) {

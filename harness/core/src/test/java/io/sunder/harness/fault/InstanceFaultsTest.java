@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.application.Deployments;
 import io.sunder.harness.application.Instance;
 import io.sunder.harness.link.LinkEndpoint;
-import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -80,7 +80,7 @@ class InstanceFaultsTest {
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (LinkMesh mesh = LinkMesh.embedded()) {
             mesh.add(Stream.of("2>1", "client>1", "instance-1>1", "instance-2>1")
-                    .map(link -> new LinkEndpoint(LinkId.parse(link), any, new InetSocketAddress(any.getAddress(), 1)))
+                    .map(link -> new LinkEndpoint(LinkIds.parse(link), any, new InetSocketAddress(any.getAddress(), 1)))
                     .toList());
 
             Injection injection = FaultFixture.prepare(new FaultFixture().on(mesh), read(fault));

@@ -14,7 +14,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.fault.admin.KafkaAdministrator;
-import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,7 +111,7 @@ public abstract class KafkaNodeFaults {
     }
 
     private void allAreUpgradedTo(Target latest) throws Exception {
-        assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
+        assertTrue(cluster.checkMesh().containsKey(LinkIds.parse("1>101")));
         assertTrue(Files.readString(cluster.node(1).files().log()).contains("Kafka version: 4.3.1"));
         short before = metadataVersion();
         Injection upgrade = build("upgrade: {to: kafka:4.4.0, finalize: true}");

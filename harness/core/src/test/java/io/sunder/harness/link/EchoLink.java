@@ -21,7 +21,7 @@ final class EchoLink implements AutoCloseable {
         thread.start();
     };
 
-    static final LinkId ID = LinkId.parse("2>1");
+    static final LinkId ID = LinkIds.parse("2>1");
     static final String PROXY = "2-to-1";
     private static final int READ_DEADLINE_MS = 20_000;
 

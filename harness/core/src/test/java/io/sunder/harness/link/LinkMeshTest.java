@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -173,7 +174,7 @@ class LinkMeshTest {
                     () -> {
                         for (int round = 0; round < 3; round++) {
                             try (AppliedEffect applied = link.apply(effect, Direction.BOTH)) {
-                                assertEquals(effect, applied.effect());
+                                assertEquals(EchoLink.ID, applied.link());
                             }
                         }
                     },
@@ -186,7 +187,7 @@ class LinkMeshTest {
     @Test
     void unknownLinksAreNamedInTheError() {
         IllegalArgumentException error = assertThrows(
-                IllegalArgumentException.class, () -> link.mesh.apply(LinkId.parse("3>1"), new Cut(), Direction.BOTH));
+                IllegalArgumentException.class, () -> link.mesh.apply(LinkIds.parse("3>1"), new Cut(), Direction.BOTH));
         assertEquals("no link 3-to-1 in the mesh; there are [2-to-1]", error.getMessage());
     }
 
@@ -194,8 +195,8 @@ class LinkMeshTest {
     void addingALinkThatCannotListenAddsNone() {
         InetSocketAddress taken = link.mesh.endpoint(EchoLink.ID).listen();
         LinkEndpoint free =
-                new LinkEndpoint(LinkId.parse("3>1"), new InetSocketAddress("127.0.0.1", 0), link.server.address());
-        LinkEndpoint clash = new LinkEndpoint(LinkId.parse("3>2"), taken, link.server.address());
+                new LinkEndpoint(LinkIds.parse("3>1"), new InetSocketAddress("127.0.0.1", 0), link.server.address());
+        LinkEndpoint clash = new LinkEndpoint(LinkIds.parse("3>2"), taken, link.server.address());
         LinkException error = assertThrows(LinkException.class, () -> link.mesh.add(List.of(free, clash)));
         assertTrue(error.getMessage().contains("cannot create link 3>2"), error.getMessage());
         assertEquals(Set.of(EchoLink.ID), link.mesh.links());
@@ -208,7 +209,7 @@ class LinkMeshTest {
         try (ToxiproxyServer server =
                         ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
                 EchoServer echo = new EchoServer();
-                LinkMesh mesh = LinkMesh.connect(server.address())) {
+                LinkMesh mesh = connect(server.address())) {
             LinkEndpoint endpoint =
                     new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.0.1", 0), echo.address());
             mesh.add(List.of(endpoint));
@@ -236,7 +237,7 @@ class LinkMeshTest {
         try (EchoServer echo = new EchoServer()) {
             ToxiproxyServer server =
                     ToxiproxyServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-            LinkMesh mesh = LinkMesh.connect(server.address());
+            LinkMesh mesh = connect(server.address());
             mesh.add(List.of(new LinkEndpoint(EchoLink.ID, new InetSocketAddress("127.0.0.1", 0), echo.address())));
             AppliedEffect stall = mesh.apply(EchoLink.ID, new Stall(), Direction.BOTH);
             server.close();
@@ -250,7 +251,10 @@ class LinkMeshTest {
     void connectingToNothingIsAHarnessError() {
         assertThrows(
                 LinkException.class,
-                () -> LinkMesh.connect(
-                        EngineAddress.withoutToken(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))));
+                () -> connect(EngineAddress.withoutToken(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))));
+    }
+
+    private static LinkMesh connect(EngineAddress engine) {
+        return LinkMesh.connect(Map.of(EchoLink.ID.from(), engine), Optional.empty());
     }
 }

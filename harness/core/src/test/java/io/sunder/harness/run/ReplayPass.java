@@ -8,7 +8,6 @@ import io.sunder.harness.run.plan.SimulationOptions;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
-import io.sunder.harness.runtime.process.ResidentMemory;
 import io.sunder.harness.runtime.simulation.SimulationWorker;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.SunderException;
@@ -73,9 +72,21 @@ public final class ReplayPass {
     public String describeMemory() {
         return SimulationWorker.processes().stream()
                 .filter(this::owns)
-                .map(worker -> "worker " + worker.pid() + " has an RSS of "
-                        + ResidentMemory.bytes(worker.pid()).orElse(0) / 1_000_000 + " MB")
+                .map(worker -> "worker " + worker.pid() + " has " + residentMemory(worker))
                 .collect(Collectors.joining(", ", name + " pass, after " + count + " runs: ", ""));
+    }
+
+    private static String residentMemory(ProcessHandle worker) {
+        try {
+            return Files.readAllLines(Path.of("/proc", Long.toString(worker.pid()), "status")).stream()
+                    .filter(line -> line.startsWith("VmRSS:"))
+                    .map(line ->
+                            "an RSS of " + line.substring("VmRSS:".length()).strip())
+                    .findFirst()
+                    .orElse("exited");
+        } catch (IOException e) {
+            return "exited";
+        }
     }
 
     /** {@link ProcessHandle#info} truncates long command lines. */

@@ -13,7 +13,6 @@ import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.runtime.process.ResidentMemory;
 import io.sunder.harness.runtime.simulation.SimulationWorker;
 import io.sunder.harness.runtime.simulation.WorkerInstallation;
 import io.sunder.harness.search.hunt.EpisodeSeries;

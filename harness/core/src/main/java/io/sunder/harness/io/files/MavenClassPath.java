@@ -37,8 +37,6 @@ public final class MavenClassPath {
 
     private static final String SERVER = "org.apache.kafka:kafka_2.13:";
 
-    private static final String TOOLS = "org.apache.kafka:kafka-tools:";
-
     /** Only the Connect tools need this dependency, and it pulls in a web server. */
     private static final Exclusion NO_CONNECT = new Exclusion("org.apache.kafka", "connect-runtime", "*", "*");
 
@@ -71,20 +69,18 @@ public final class MavenClassPath {
         }
     }
 
-    /** Returns the jars of the command line tools and their runtime dependencies, except Kafka Connect. */
-    public List<Path> resolveTools() {
-        progress.step("resolving the tools of kafka:" + version);
+    /** Returns the jars of artifacts, given as {@code group:name:version}, and their dependencies except Connect. */
+    public List<Path> resolve(List<String> roots) {
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
-            return fetch(maven, collect(maven, List.of(TOOLS + version)));
+            return fetch(maven, collect(maven, roots));
         }
     }
 
     /** Returns the jars of kafka-clients and of a logger that writes to standard error. */
     public List<Path> resolveClients() {
         progress.step("resolving kafka-clients " + version);
-        try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
-            List<String> roots = List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version);
-            return fetch(maven, collect(maven, roots));
+        try {
+            return resolve(List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version));
         } catch (ClusterException e) {
             throw new ClusterException(
                     "kafka-clients " + version

@@ -135,11 +135,6 @@ public final class DockerCluster extends BrokerCluster {
         }
     }
 
-    /** Returns the name prefix of the run's network and containers, such as {@code sunder-4f3k2x}. */
-    public String runName() {
-        return network.name();
-    }
-
     RunNetwork network() {
         return network;
     }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sunder.harness.fault.FaultFixture;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.link.LinkEndpoint;
-import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.link.LinkMesh;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +36,7 @@ class PartitionWitnessTest {
         InetSocketAddress upstream = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
         InetSocketAddress free = new InetSocketAddress(server.getInetAddress(), 0);
         mesh.add(Stream.of("1>2", "2>1", "2>3", "1>101", "client>1", "client>2")
-                .map(link -> new LinkEndpoint(LinkId.parse(link), free, upstream))
+                .map(link -> new LinkEndpoint(LinkIds.parse(link), free, upstream))
                 .toList());
     }
 
@@ -53,7 +53,7 @@ class PartitionWitnessTest {
         aimed.start();
         Socket socket = new Socket();
         open.add(socket);
-        socket.connect(mesh.endpoint(LinkId.parse(link)).listen());
+        socket.connect(mesh.endpoint(LinkIds.parse(link)).listen());
         socket.getOutputStream().write(1);
         await().until(() -> ((LinkInjection) aimed).hasAffectedTraffic());
         return aimed;

@@ -55,7 +55,9 @@ class EventTriggerTest {
 
     private static List<FaultSpec> read(String faults) {
         return new ScheduleReader(
-                        new ClusterNames(List.of("orders-0"), 3, 1).withAnyInstances(), Duration.ofSeconds(30), false)
+                        new ClusterNames(List.of("orders-0"), List.of(), 3, 1).withAnyInstances(),
+                        Duration.ofSeconds(30),
+                        false)
                 .read(YamlValue.parse("faults", "[" + faults + "]"));
     }
 

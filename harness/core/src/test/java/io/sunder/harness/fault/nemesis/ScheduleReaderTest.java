@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the parsing of single faults for manual injection. */
 class ScheduleReaderTest {
-    private static final ClusterNames THREE_BROKERS = new ClusterNames(List.of("orders-0"), 3, 1);
+    private static final ClusterNames THREE_BROKERS = new ClusterNames(List.of("orders-0"), List.of(), 3, 1);
 
     @Test
     void readsAKindWithItsTarget() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.proxy.ToxiproxyServer;
 import io.sunder.harness.proxy.frame.NewerVersions;
@@ -45,9 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Links to a scripted broker, with a recorder, and the messages that tests send through them. */
 abstract class TracedLinks {
-    static final LinkId FOLLOWER = LinkId.parse("2>1");
-    static final LinkId CLIENT = LinkId.parse("client>1");
-    static final LinkId INSTANCE = LinkId.parse("instance-1>1");
+    static final LinkId FOLLOWER = LinkIds.parse("2>1");
+    static final LinkId CLIENT = LinkIds.parse("client>1");
+    static final LinkId INSTANCE = LinkIds.parse("instance-1>1");
     static final Uuid ORDERS = new Uuid(7, 8);
     static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     static final int SESSION = 55;

@@ -11,7 +11,7 @@ final class AbandonedContainers {
         RunningContainers running = RunningContainers.start(1, Path.of(arguments[0]));
         running.cluster().node(1).pause();
         running.cluster().node(101).kill();
-        System.out.println("run " + running.cluster().runName());
+        System.out.println("run " + running.cluster().network().name());
         // Block until the test kills this JVM or exits.
         System.in.transferTo(OutputStream.nullOutputStream());
     }

@@ -13,6 +13,7 @@ import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.runtime.container.RunNetwork.Subnet;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -101,7 +102,7 @@ class ContainerAddressesTest {
     void connectionsToTheNodesOwnLinksAreCounted() {
         Map<LinkId, Integer> links = check.check(
                 seen(TWO, List.of(from(TWO, addresses.engine(TWO), 10001), from(TWO, addresses.engine(TWO), 10001))));
-        assertEquals(Map.of(LinkId.parse("2>1"), 2), links);
+        assertEquals(Map.of(LinkIds.parse("2>1"), 2), links);
     }
 
     @Test

@@ -16,7 +16,7 @@ import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
-import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ class DockerClusterIT {
 
     @AfterAll
     void close() throws Exception {
-        String name = cluster.runName();
+        String name = cluster.network().name();
         running.close();
         assertTrue(
                 RunningContainers.containers(running.daemon()).stream().noneMatch(one -> one.startsWith(name)),
@@ -88,7 +88,7 @@ class DockerClusterIT {
     void everyConnectionBetweenNodesGoesThroughTheMesh() throws Exception {
         createTopic("proven", 3);
         await().atMost(SOON).until(() -> cluster.checkMesh().size() >= 3 + 2);
-        assertTrue(cluster.checkMesh().containsKey(LinkId.parse("1>101")));
+        assertTrue(cluster.checkMesh().containsKey(LinkIds.parse("1>101")));
     }
 
     @Test
@@ -99,7 +99,7 @@ class DockerClusterIT {
             new ContainerFiles(running.daemon(), container).put("/tmp/intruder", Map.of(file, in.readAllBytes()));
         }
         InetSocketAddress past = cluster.links().stream()
-                .filter(link -> link.id().equals(LinkId.parse("1>2")))
+                .filter(link -> link.id().equals(LinkIds.parse("1>2")))
                 .findFirst()
                 .orElseThrow()
                 .upstream();
@@ -128,7 +128,7 @@ class DockerClusterIT {
     void aCutLinkKeepsClientsOutAndObserversIn() {
         InetSocketAddress client = clientAddress(1);
         assertTrue(new BrokerProbe(client, 2000).knownBrokers().isPresent());
-        try (var cut = running.mesh().apply(LinkId.parse("client>1"), new Cut(), Direction.BOTH)) {
+        try (var cut = running.mesh().apply(LinkIds.parse("client>1"), new Cut(), Direction.BOTH)) {
             assertEquals(Optional.empty(), new BrokerProbe(client, 2000).knownBrokers());
             assertTrue(new BrokerProbe(cluster.directAddress(1), 2000)
                     .knownBrokers()
@@ -235,7 +235,7 @@ class DockerClusterIT {
     }
 
     private String containerOf(int broker) {
-        return cluster.runName() + "-broker-" + broker;
+        return cluster.network().name() + "-broker-" + broker;
     }
 
     private String containerId(int broker) {

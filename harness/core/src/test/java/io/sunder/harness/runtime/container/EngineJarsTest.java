@@ -6,6 +6,7 @@ import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.FrameEffect;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.proxy.EngineAddress;
 import io.sunder.harness.proxy.EngineMain;
@@ -21,6 +22,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -29,7 +32,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.Test;
 
 class EngineJarsTest {
-    private static final LinkId LINK = LinkId.parse("client>1");
+    private static final LinkId LINK = LinkIds.parse("client>1");
     private static final short VERSION = 3;
 
     @Test
@@ -55,7 +58,8 @@ class EngineJarsTest {
                 ServerSocket broker = new ServerSocket(0, 1, loopback)) {
             broker.setSoTimeout(60_000);
             int port = Integer.parseInt(output.readLine().replaceFirst(".*:(\\d+).*", "$1"));
-            try (LinkMesh mesh = LinkMesh.connect(new EngineAddress(new InetSocketAddress(loopback, port), token))) {
+            EngineAddress api = new EngineAddress(new InetSocketAddress(loopback, port), token);
+            try (LinkMesh mesh = LinkMesh.connect(Map.of(LINK.from(), api), Optional.empty())) {
                 InetSocketAddress upstream = new InetSocketAddress(loopback, broker.getLocalPort());
                 mesh.add(List.of(new LinkEndpoint(LINK, new InetSocketAddress(loopback, 0), upstream)));
                 var filter = new FrameEffect.FrameFilter("EndTxn", 1, 0, "", "");

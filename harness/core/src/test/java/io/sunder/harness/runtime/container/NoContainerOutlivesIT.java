@@ -31,7 +31,7 @@ class NoContainerOutlivesIT {
     void theContainersOfAKilledHarnessRemoveThemselvesEvenIfNodesArePausedOrDown() throws Exception {
         String dead = startHarness();
         try (RunningContainers other = RunningContainers.prepare(1, directory.resolve("other"))) {
-            String live = other.cluster().runName();
+            String live = other.cluster().network().name();
             assertTrue(has(dead) && has(live), "two runs at once");
             harness.destroyForcibly().waitFor();
             await().atMost(Duration.ofMinutes(1)).until(() -> !has(dead));

@@ -47,7 +47,7 @@ public record RunningContainers(DockerDaemon daemon, DockerCluster cluster, Link
                 .name();
         try {
             Path copy = Files.createTempDirectory(cluster.node(id).files().directory(), "copy-");
-            new ContainerFiles(daemon, cluster.runName() + "-" + name).fetch(ContainerSetup.DATA, copy);
+            new ContainerFiles(daemon, cluster.network().name() + "-" + name).fetch(ContainerSetup.DATA, copy);
             return copy;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

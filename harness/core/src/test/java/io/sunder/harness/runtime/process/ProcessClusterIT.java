@@ -15,6 +15,7 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.RunningCluster;
 import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkIds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ class ProcessClusterIT {
         Set<LinkId> used = cluster.checkMesh().keySet();
         Set<LinkId> links = cluster.links().stream().map(link -> link.id()).collect(Collectors.toSet());
         assertTrue(links.containsAll(used), used.toString());
-        assertTrue(used.contains(LinkId.parse("1>101")), used.toString());
+        assertTrue(used.contains(LinkIds.parse("1>101")), used.toString());
     }
 
     @Test
