@@ -1,5 +1,7 @@
 package io.sunder.harness.io.console;
 
+import static org.apache.commons.lang3.StringUtils.rightPad;
+
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
@@ -172,7 +174,7 @@ public final class TerminalSummary {
 
     /** Wraps a statement. A word that exceeds a row is cut, because the terminal would give it further rows. */
     private static List<String> wrap(String label, Statement statement, int width) {
-        return WordWrap.lines(pad(label, statement.column) + statement.text, width, statement.column).stream()
+        return WordWrap.lines(rightPad(label, statement.column) + statement.text, width, statement.column).stream()
                 .map(line -> line.length() > width ? line.substring(0, width - ELLIPSIS.length()) + ELLIPSIS : line)
                 .toList();
     }
@@ -197,8 +199,8 @@ public final class TerminalSummary {
         List<String> lines = new ArrayList<>();
         String previousLabel = "";
         for (Literal literal : literals) {
-            String label = pad(literal.label.equals(previousLabel) ? "" : literal.label, LABEL_WIDTH);
-            String commented = label + pad(literal.text, column) + "  # " + literal.comment;
+            String label = rightPad(literal.label.equals(previousLabel) ? "" : literal.label, LABEL_WIDTH);
+            String commented = label + rightPad(literal.text, column) + "  # " + literal.comment;
             lines.add(literal.comment.isEmpty() || commented.length() > width ? label + literal.text : commented);
             previousLabel = literal.label;
         }
@@ -210,9 +212,5 @@ public final class TerminalSummary {
         return lines.stream()
                 .mapToInt(line -> Math.max(1, (line.length() + width - 1) / width))
                 .sum();
-    }
-
-    private static String pad(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
     }
 }

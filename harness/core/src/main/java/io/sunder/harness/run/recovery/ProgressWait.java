@@ -6,6 +6,7 @@ import io.sunder.workloads.client.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.apache.commons.lang3.ObjectUtils;
 
 /**
  * Gives the clients time to advance after the cluster has recovered. The wait ends as soon as all have advanced, which
@@ -27,8 +28,7 @@ public final class ProgressWait {
     private final BooleanSupplier stopRequested;
 
     public ProgressWait(Duration stallLimit, Duration recoveryLimit, Clock clock, BooleanSupplier stopRequested) {
-        this.stallTimeout =
-                min(stallLimit.plus(MARGIN), recoveryLimit.compareTo(MAX_WAIT) > 0 ? recoveryLimit : MAX_WAIT);
+        this.stallTimeout = ObjectUtils.min(stallLimit.plus(MARGIN), ObjectUtils.max(recoveryLimit, MAX_WAIT));
         this.recoveryLimit = recoveryLimit;
         this.clock = clock;
         this.stopRequested = stopRequested;
@@ -53,9 +53,5 @@ public final class ProgressWait {
             }
             clock.sleep(POLL_INTERVAL.toNanos());
         }
-    }
-
-    private static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) <= 0 ? one : other;
     }
 }
