@@ -132,7 +132,7 @@ final class CrashPointsCommand implements Callable<Integer> {
                 return Optional.of(settings);
             }
         } catch (ScenarioException | UsageException e) {
-            obstacle = Optional.of(String.valueOf(e.getMessage()));
+            obstacle = Optional.of("this application cannot be simulated, and --runtime simulation says why");
         }
         console.note("using real nodes, which takes longer than simulation: " + obstacle.get());
         return Optional.empty();

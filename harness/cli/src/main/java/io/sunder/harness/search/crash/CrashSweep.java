@@ -90,13 +90,14 @@ public final class CrashSweep {
                 point -> point.inSchedule()
                         && point.millis() > CrashTrials.LEAD.toMillis()
                         && point.millis() < lastMillis,
+                schedule::phaseOf,
                 instance -> application.instances().get(instance - 1));
         this.trials = new CrashTrials(
                 run,
                 sequence,
                 new RunStore(directory).root(),
                 run.runtime().replaysExactly() ? " " + unchangedBuild(run, application) : "");
-        this.chosen = all ? sequence.all() : sequence.choose(schedule::phaseOf, trials.isExact());
+        this.chosen = all ? sequence.all() : sequence.choose(trials.isExact());
     }
 
     /** Returns the application of a scenario, or throws a {@link UsageException}. */
@@ -174,8 +175,7 @@ public final class CrashSweep {
                 file,
                 new TimeBudget(TimeBudget.UNLIMITED),
                 (trial, result) -> conclude(Objects.requireNonNull(byKey.get(trial.key())), result),
-                (trial, result) ->
-                        console.print(SweepReport.row(Objects.requireNonNull(byKey.get(trial.key())), result)));
+                (trial, result) -> console.print(report().row(Objects.requireNonNull(byKey.get(trial.key())), result)));
         file.latest(points.stream().map(trials::key).toList())
                 .forEach(result -> results.put(byKey.get(result.key()), result));
     }
@@ -261,8 +261,12 @@ public final class CrashSweep {
                 .orElse("not confirmed on " + nodes + " in " + tried.size() + " runs");
     }
 
+    private SweepReport report() {
+        return new SweepReport(application, trials.isExact(), schedule, recorded, sequence, results);
+    }
+
     private CrashPointSummary save(List<Window> windows, List<String> confirmations) {
-        SweepReport report = new SweepReport(application, trials.isExact(), schedule, recorded, sequence, results);
+        SweepReport report = report();
         CrashPointSummary summary = report.summary(windows, index -> {
             Path scenario = scenarioFile(index + 1);
             TrialResult example =

@@ -40,6 +40,7 @@ final class PointSequence {
     record Kind(Site site, Optional<Site> previous, boolean followsFetch) {}
 
     private final List<CrashPoint> scheduled;
+    private final Function<CrashPoint, Phase> phases;
     private final IntFunction<Program> programs;
     private final Map<CrashPoint, Kind> kinds = new HashMap<>();
     private final Map<Kind, Integer> counts = new HashMap<>();
@@ -50,9 +51,15 @@ final class PointSequence {
      * Creates the sequence of the recorded points.
      *
      * @param canTry selects those at which a fault can be injected
+     * @param phases returns the situation of a point
      * @param programs returns the program of an instance's number
      */
-    PointSequence(List<CrashPoint> recorded, Predicate<CrashPoint> canTry, IntFunction<Program> programs) {
+    PointSequence(
+            List<CrashPoint> recorded,
+            Predicate<CrashPoint> canTry,
+            Function<CrashPoint, Phase> phases,
+            IntFunction<Program> programs) {
+        this.phases = phases;
         this.scheduled = recorded.stream().filter(canTry).toList();
         this.programs = programs;
         this.inputs = recorded.stream().mapToLong(CrashPoint::inputs).reduce(1, Math::max);
@@ -72,7 +79,9 @@ final class PointSequence {
             counts.merge(kind, 1, Integer::sum);
         }
         Map<Kind, Set<String>> regularPlaces = new HashMap<>();
+        // In the other phases, the length of a row is that of a batch.
         scheduled.stream()
+                .filter(point -> phases.apply(point) == Phase.STEADY)
                 .collect(Collectors.groupingBy(point -> Map.entry(kind(point), point.place()), Collectors.counting()))
                 .forEach((entry, count) -> {
                     if (count >= MIN_RECURRENCES && !entry.getValue().isEmpty()) {
@@ -128,7 +137,7 @@ final class PointSequence {
      *
      * @param exact whether the points are those of a simulation. Otherwise, the kinds do not show where a batch begins
      */
-    List<CrashPoint> choose(Function<CrashPoint, Phase> phases, boolean exact) {
+    List<CrashPoint> choose(boolean exact) {
         List<CrashPoint> chosen = new ArrayList<>();
         for (Phase phase : Phase.values()) {
             Set<Kind> triedKinds = chosen.stream().map(this::kind).collect(Collectors.toSet());

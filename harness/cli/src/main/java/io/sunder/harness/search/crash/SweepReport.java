@@ -49,8 +49,10 @@ record SweepReport(
         };
     }
 
-    static String row(CrashPoint point, TrialResult result) {
-        return String.format(Locale.ROOT, "%9d %-9s  %s", point.number(), status(result), located(point));
+    String row(CrashPoint point, TrialResult result) {
+        String program =
+                application.programs().size() > 1 ? sequence.site(point).program() + ": " : "";
+        return String.format(Locale.ROOT, "%9d %-9s  %s%s", point.number(), status(result), program, located(point));
     }
 
     /** Returns what a crash has done, or an empty text unless it was unsafe. */

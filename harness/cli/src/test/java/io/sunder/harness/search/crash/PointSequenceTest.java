@@ -67,11 +67,12 @@ class PointSequenceTest {
     }
 
     private PointSequence sequence() {
-        return new PointSequence(points, point -> true, instance -> new Program("program-" + instance, LAUNCH, 1));
+        return new PointSequence(
+                points, point -> true, phases::get, instance -> new Program("program-" + instance, LAUNCH, 1));
     }
 
     private List<CrashPoint> chosen(boolean exact) {
-        return sequence().choose(phases::get, exact);
+        return sequence().choose(exact);
     }
 
     private static List<String> names(List<CrashPoint> points) {
@@ -108,6 +109,15 @@ class PointSequenceTest {
         assertThat(chosen(false).stream().filter(point -> point.describe().equals("after db")))
                 .extracting(CrashPoint::place)
                 .contains("1 since another", "2 since another", "3 since another", "4 since another");
+    }
+
+    @Test
+    void theBatchesOfABacklogAreNotTakenForStatements() {
+        add(Phase.STEADY, "1db 1db 1commit");
+        inputs += 10 * INPUTS;
+        add(Phase.REST, "1db ".repeat(10) + "1commit");
+
+        assertThat(names(chosen(false))).filteredOn("after db"::equals).hasSize(2);
     }
 
     @Test
