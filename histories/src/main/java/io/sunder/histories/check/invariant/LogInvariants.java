@@ -164,7 +164,7 @@ final class LogInvariants {
                         partition,
                         "broker " + follower.id() + " continued to replicate " + partition.name()
                                 + " without truncating " + offsets(commonOffset, fetchOffset)
-                                + ", which differ on leader "
+                                + ", where its log differs from that of leader "
                                 + leadership.leader().id(),
                         response.sequence(),
                         leadership.election().sequence())

@@ -275,8 +275,8 @@ class LogInvariantsTest extends TracedRun {
         trace.fetched(fetch, 10);
         assertBroken(
                 fetch,
-                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
-                        + " differ on leader 2");
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, where"
+                        + " its log differs from that of leader 2");
     }
 
     /** Broker 3 leads epoch 1 without offsets 10-14, which are in a response from broker 1 that is still held. */
@@ -315,8 +315,8 @@ class LogInvariantsTest extends TracedRun {
         trace.fetched(fetch, 10);
         assertBroken(
                 fetch,
-                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
-                        + " differ on leader 3");
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, where"
+                        + " its log differs from that of leader 3");
     }
 
     private TraceMessage divergentFetchIsServedFrom(long logStartOffset) {
@@ -349,8 +349,8 @@ class LogInvariantsTest extends TracedRun {
     void logsMustMatchFromTheLogStartOffsetOfTheLeader() {
         assertBroken(
                 divergentFetchIsServedFrom(13),
-                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 13-14, which"
-                        + " differ on leader 2");
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 13-14, where"
+                        + " its log differs from that of leader 2");
     }
 
     /** Broker 1 deletes all that it wrote alone, and then follows broker 2, whose own records reach further. */
@@ -371,8 +371,8 @@ class LogInvariantsTest extends TracedRun {
     void aDeletionInADiscardedLogDoesNotStandForTheRecordsOfTheLeader() {
         assertBroken(
                 emptyFollowerFetchesAfterAnUncleanElection(5),
-                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, which"
-                        + " differ on leader 2");
+                "missed-truncation: broker 1 continued to replicate orders-0 without truncating offsets 10-14, where"
+                        + " its log differs from that of leader 2");
     }
 
     @Test

@@ -40,8 +40,8 @@ class TieredInvariantsTest extends TracedRun {
         trace.fetched(fetch, 10);
         assertBroken(
                 fetch,
-                "missed-truncation: broker 2 continued to replicate orders-0 without truncating offsets 0-9, which"
-                        + " differ on leader 3");
+                "missed-truncation: broker 2 continued to replicate orders-0 without truncating offsets 0-9, where"
+                        + " its log differs from that of leader 3");
     }
 
     @Test

@@ -58,7 +58,7 @@ import java.util.function.Supplier;
  * }</pre>
  */
 public final class Hunt implements AutoCloseable {
-    static final String NAME = "hunt";
+    static final String NAME = TrialKey.HUNT;
     static final String CLUSTERS = "clusters";
     static final String SHRUNK = "shrunk.yaml";
     static final String SLICE = "slice.jsonl";

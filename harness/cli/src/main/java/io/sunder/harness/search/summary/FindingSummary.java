@@ -145,7 +145,7 @@ public record FindingSummary(List<FindingSection> sections) {
         return first.with(first.anomaly(), facts);
     }
 
-    /** Returns a text such as {@code duplicate 12, in 2 runs (hunt seed 4, hunt seed 9)}. */
+    /** Returns a text such as {@code duplicate 12, in 2 runs (episode 4, episode 9)}. */
     private static String describe(List<Sighting> sightings) {
         Map<String, Long> violations = new LinkedHashMap<>();
         sightings.forEach(sighting ->

@@ -141,7 +141,8 @@ public final class Reproduction {
                     .filter(ReplayComparison::exact)
                     .count();
             return List.of(exact + " of " + replays.size() + (replays.size() == 1 ? " replay" : " replays")
-                    + (exact == 1 ? " was exact" : " were exact"));
+                    + (exact == 1 ? " was exact" : " were exact")
+                    + (exact == replays.size() && rate().hits() > 0 ? ", and reproduced " + symptom : ""));
         }
         Proportion rate = rate();
         if (rate.trials() == 0) {

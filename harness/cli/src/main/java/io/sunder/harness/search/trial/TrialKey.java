@@ -7,8 +7,11 @@ package io.sunder.harness.search.trial;
  * @param seed the seed of the run; in a hunt, the number of the episode
  */
 public record TrialKey(String scenario, long seed) {
+    /** The scenario name of a hunt's episodes. */
+    public static final String HUNT = "hunt";
+
     @Override
     public String toString() {
-        return scenario + " seed " + seed;
+        return scenario.equals(HUNT) ? "episode " + seed : scenario + " seed " + seed;
     }
 }

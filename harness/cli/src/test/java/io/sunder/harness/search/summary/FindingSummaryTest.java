@@ -63,7 +63,7 @@ class FindingSummaryTest {
 
         assertThat(lines).hasSize(2);
         assertThat(lines.get(0)).contains("premature-commit 3", "lost-write 1", "in 3 runs");
-        assertThat(lines.get(1)).contains("lost-write 1, in 1 run (hunt seed 3)");
+        assertThat(lines.get(1)).contains("lost-write 1, in 1 run (episode 3)");
     }
 
     @Test
@@ -78,7 +78,7 @@ class FindingSummaryTest {
 
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0)).contains("lost-write 2", "end-offset-regression 1", "in 2 runs");
-        assertThat(lines.get(1)).contains("end-offset-regression 2, in 2 runs (hunt seed 2, hunt seed 3)");
+        assertThat(lines.get(1)).contains("end-offset-regression 2, in 2 runs (episode 2, episode 3)");
         assertThat(lines.get(2)).contains("duplicate 1, in 1 run");
     }
 }
