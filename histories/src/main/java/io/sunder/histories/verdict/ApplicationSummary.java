@@ -111,9 +111,8 @@ public record ApplicationSummary(
      */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
-        timeoutMs.ifPresent(ms ->
-                notes.add("a result counts as missing because nothing arrived for " + Extent.seconds(ms * 1_000_000)
-                        + " after the last input; if results can take longer, raise 'settle'"));
+        timeoutMs.ifPresent(
+                ms -> notes.add("raise 'settle' if a result can take more than " + Extent.seconds(ms * 1_000_000)));
         exits.stream()
                 .collect(Collectors.groupingBy(Exit::instance, TreeMap::new, Collectors.toList()))
                 .values()

@@ -15,7 +15,7 @@ import java.util.List;
  * @param millis the time since the start of the schedule
  * @param instance the instance's number
  * @param occurrence counts the points with this {@linkplain #describe description} since the first start of the
- *     instance, from 1. Unlike a count from the start of the schedule, it meets the same step of a cycle in every run
+ *     instance, from 1
  * @param place its position among equal effects in a row, such as {@code 2 since OffsetCommit}; empty if the instance
  *     has had no other effect
  * @param followsFetch whether a simulated instance has sent a Fetch request since its previous effect

@@ -39,10 +39,29 @@ public final class CrashPointLog {
     /**
      * The next point of an instance with a description.
      *
-     * @param occurrence if present, only the point with this {@link CrashPoint#occurrence}
+     * @param occurrence if present, only the point with this number
      * @param place if present, only a point with this {@link CrashPoint#place}
      */
-    public record Target(int instance, String description, Optional<Integer> occurrence, Optional<String> place) {}
+    public record Target(int instance, String description, Optional<Occurrence> occurrence, Optional<String> place) {}
+
+    /**
+     * Finds a point again in another run, in which the application has handled more or fewer inputs before the schedule.
+     *
+     * @param nth counts the equal points from 1, beginning with the cycle in which the schedule starts
+     * @param cycle how many equal points each input has. Since whole cycles are skipped, the same step is met
+     */
+    public record Occurrence(int nth, int cycle) {
+
+        /** Converts a {@link CrashPoint#occurrence} of a run with {@code earlier} such points before its schedule. */
+        public static Occurrence of(int sinceFirstStart, int earlier, int cycle) {
+            return new Occurrence(sinceFirstStart - (earlier - earlier % cycle), cycle);
+        }
+
+        /** The inverse of {@link #of}. */
+        public int sinceFirstStart(int earlier) {
+            return nth + (earlier - earlier % cycle);
+        }
+    }
 
     /** Equal effects of one instance in a row, and the effect before them. */
     private record Row(Optional<String> previous, String effect, int length) {
@@ -63,6 +82,7 @@ public final class CrashPointLog {
     private final Path file;
     private final List<CrashPoint> points = new ArrayList<>();
     private final Map<Map.Entry<Integer, String>, Integer> occurrences = new HashMap<>();
+    private final Map<Map.Entry<Integer, String>, Integer> beforeSchedule = new HashMap<>();
     private final Set<Integer> fetched = new HashSet<>();
     private final Map<Integer, Row> rows = new HashMap<>();
 
@@ -103,6 +123,7 @@ public final class CrashPointLog {
 
     /** Starts the recording. {@code inputs} returns how many inputs the application has been given. */
     public synchronized void begin(BooleanSupplier scheduleEnded, LongSupplier inputs) {
+        beforeSchedule.putAll(occurrences);
         schedule = Optional.of(new Schedule(System.nanoTime(), scheduleEnded, inputs, inputs.getAsLong()));
     }
 
@@ -141,7 +162,7 @@ public final class CrashPointLog {
         }
         Optional<Target> hit = armed.keySet().stream()
                 .filter(target -> target.instance == instance && target.description.equals(description))
-                .filter(target -> target.occurrence.orElse(occurrence) == occurrence)
+                .filter(target -> sinceFirstStart(target).orElse(occurrence) == occurrence)
                 .filter(target -> target.place.orElse(place).equals(place))
                 .findFirst();
         hit.ifPresent(reached::add);
@@ -152,7 +173,12 @@ public final class CrashPointLog {
     public synchronized boolean arm(Target target) {
         armed.put(target, new CompletableFuture<>());
         return occurrences.getOrDefault(Map.entry(target.instance, target.description), 0)
-                < target.occurrence.orElse(Integer.MAX_VALUE);
+                < sinceFirstStart(target).orElse(Integer.MAX_VALUE);
+    }
+
+    private Optional<Integer> sinceFirstStart(Target target) {
+        int earlier = beforeSchedule.getOrDefault(Map.entry(target.instance, target.description), 0);
+        return target.occurrence.map(occurrence -> occurrence.sinceFirstStart(earlier));
     }
 
     /** Returns whether the instance stands at a point that was {@linkplain #arm armed}. */

@@ -95,7 +95,7 @@ class SeveralOutputsTest {
         assertThat(violations(verdict)).containsExactly("lost-result 1");
         assertThat(verdict.reasons().get(0)).contains("acknowledged input 2");
         assertThat(verdict.application().orElseThrow().notes().get(0))
-                .contains("nothing arrived for 15.0 s", "'settle'");
+                .contains("raise 'settle' if a result can take more than 15.0 s");
     }
 
     @ParameterizedTest

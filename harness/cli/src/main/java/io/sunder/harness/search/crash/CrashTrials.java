@@ -1,6 +1,7 @@
 package io.sunder.harness.search.crash;
 
 import io.sunder.harness.application.CrashPoint;
+import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -51,7 +52,7 @@ record CrashTrials(SavedRun run, PointSequence sequence, Path store, String buil
     /** A real run has its own timing and its own batches, so each phase needs another way to find the point again. */
     private FaultSpec crash(CrashPoint point, SweepSchedule schedule) {
         Duration time = Duration.ofMillis(point.millis()).minus(LEAD);
-        Optional<Integer> occurrence = Optional.of(point.occurrence());
+        Optional<Occurrence> occurrence = Optional.of(sequence.occurrence(point));
         Phase phase = schedule.phaseOf(point);
         if (isExact()) {
             return crash(point, time, occurrence, Optional.empty());
@@ -63,7 +64,7 @@ record CrashTrials(SavedRun run, PointSequence sequence, Path store, String buil
         return crash(point, Duration.ZERO, occurrence, Optional.empty());
     }
 
-    private static FaultSpec crash(CrashPoint point, Duration at, Optional<Integer> nth, Optional<String> place) {
+    private static FaultSpec crash(CrashPoint point, Duration at, Optional<Occurrence> nth, Optional<String> place) {
         InstanceSelector instance = new InstanceSelector(InstanceNames.id(point.instance()));
         return new FaultSpec(FAULT, at, DOWNTIME, new CrashFault(instance, point.describe(), nth, place));
     }

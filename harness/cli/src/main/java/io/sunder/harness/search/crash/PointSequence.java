@@ -1,6 +1,7 @@
 package io.sunder.harness.search.crash;
 
 import io.sunder.harness.application.CrashPoint;
+import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.search.crash.SweepSchedule.Phase;
 import io.sunder.workloads.application.Application.Program;
@@ -39,6 +40,7 @@ final class PointSequence {
      */
     record Kind(Site site, Optional<Site> previous, boolean followsFetch) {}
 
+    private final List<CrashPoint> recorded;
     private final List<CrashPoint> scheduled;
     private final Function<CrashPoint, Phase> phases;
     private final IntFunction<Program> programs;
@@ -59,6 +61,7 @@ final class PointSequence {
             Predicate<CrashPoint> canTry,
             Function<CrashPoint, Phase> phases,
             IntFunction<Program> programs) {
+        this.recorded = recorded;
         this.phases = phases;
         this.scheduled = recorded.stream().filter(canTry).toList();
         this.programs = programs;
@@ -120,6 +123,21 @@ final class PointSequence {
         // If most inputs are filtered out, only the others show how many statements there are.
         int inRow = point.effect().kind() == ProgramEffect.Kind.PRODUCE ? 1 : longestRows.getOrDefault(kind(point), 1);
         return Math.max(1, Math.max(average, inRow));
+    }
+
+    /** Returns the number by which another run finds a point again. */
+    Occurrence occurrence(CrashPoint point) {
+        List<CrashPoint> equal = recorded.stream()
+                .filter(other -> other.describe().equals(point.describe()))
+                .filter(other -> programs.apply(other.instance()).equals(programs.apply(point.instance())))
+                .toList();
+        int earlier = equal.stream()
+                .filter(other -> other.instance() == point.instance())
+                .mapToInt(other -> other.occurrence() - 1)
+                .min()
+                .orElseThrow();
+        int cycle = (int) Math.max(1, Math.round((double) equal.size() / inputs));
+        return Occurrence.of(point.occurrence(), earlier, cycle);
     }
 
     /** Returns whether the {@linkplain CrashPoint#place place} of a point recurs, as that of a step in a cycle does. */

@@ -3,6 +3,7 @@ package io.sunder.harness.search.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.application.CrashPoint;
+import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.cluster.ProgramEffect.Kind;
 import io.sunder.harness.search.crash.SweepSchedule.Phase;
@@ -26,6 +27,7 @@ class PointSequenceTest {
 
     private final List<CrashPoint> points = new ArrayList<>();
     private final Map<CrashPoint, Phase> phases = new HashMap<>();
+    private final Map<String, Integer> occurrences = new HashMap<>();
     private int inputs;
 
     /**
@@ -51,7 +53,7 @@ class PointSequenceTest {
                             word.charAt(0) - '0',
                             new ProgramEffect(kind, parts.get(0)),
                             after,
-                            1,
+                            occurrences.merge(word.charAt(0) + parts.get(0) + after, 1, Integer::sum),
                             place,
                             fetched && !after,
                             true,
@@ -118,6 +120,19 @@ class PointSequenceTest {
         add(Phase.REST, "1db ".repeat(10) + "1commit");
 
         assertThat(names(chosen(false))).filteredOn("after db"::equals).hasSize(2);
+    }
+
+    @Test
+    void aRunWithALongerStartMeetsTheSameStepOfTheSameInput() {
+        occurrences.put("1dbfalse", 30);
+        add(Phase.STEADY, "1db 1db 1db");
+        CrashPoint secondOfFifthInput = points.get(2 * (4 * 3 + 1));
+
+        Occurrence occurrence = sequence().occurrence(secondOfFifthInput);
+
+        assertThat(occurrence.sinceFirstStart(30)).isEqualTo(secondOfFifthInput.occurrence());
+        // There, the schedule starts in the middle of input 101.
+        assertThat(occurrence.sinceFirstStart(301)).isEqualTo(300 + 4 * 3 + 2);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.sunder.harness.io.yaml.KeySyntax.key;
 
 import io.sunder.harness.application.CrashPoint;
 import io.sunder.harness.application.CrashPointLog;
+import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.application.Instance;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.fault.ClusterNames;
@@ -31,10 +32,10 @@ import java.util.random.RandomGenerator;
  * Kills an instance at a {@link CrashPoint}, which it must reach before the schedule ends. The heal restarts it.
  *
  * @param point the description of the point, such as {@code after Produce to orders}
- * @param nth see {@link CrashPoint#occurrence}; if empty, the next point counts
+ * @param occurrence if empty, the next point counts
  * @param place see {@link CrashPoint#place}; if empty, any
  */
-public record CrashFault(Selector instance, String point, Optional<Integer> nth, Optional<String> place)
+public record CrashFault(Selector instance, String point, Optional<Occurrence> occurrence, Optional<String> place)
         implements Fault {
 
     private static final Duration MAX_WAIT = Duration.ofHours(1);
@@ -42,7 +43,7 @@ public record CrashFault(Selector instance, String point, Optional<Integer> nth,
 
     public static final FaultKind KIND = FaultKind.of(
                     "crash-point",
-                    "kills an instance just before or after one of its effects, then restarts it: instance, point, nth, place",
+                    "kills an instance just before or after one of its effects, then restarts it: instance, point, nth, cycle, place",
                     "{instance: instance(1), point: after OffsetCommit, nth: 12}",
                     MappingSyntax.of(
                             key("instance", NameSyntax.NODES_OR_INSTANCES, "The instance that reaches the point.")
@@ -52,7 +53,11 @@ public record CrashFault(Selector instance, String point, Optional<Integer> nth,
                             key(
                                     "nth",
                                     ScalarSyntax.integer(1, Integer.MAX_VALUE),
-                                    "Its occurrence, counted from the first start of the instance. By default, the next one."),
+                                    "Its occurrence, counted from the start of the schedule. By default, the next one."),
+                            key(
+                                    "cycle",
+                                    ScalarSyntax.integer(1, Integer.MAX_VALUE),
+                                    "How often each input causes it. 'nth' then counts from the start of a cycle."),
                             key(
                                     "place",
                                     ScalarSyntax.TEXT,
@@ -67,10 +72,13 @@ public record CrashFault(Selector instance, String point, Optional<Integer> nth,
         if (!(instance instanceof InstanceSelector)) {
             throw entries.required("instance").error("one instance was expected, such as instance(1)");
         }
+        int cycle = entries.find("cycle")
+                .map(value -> value.integer(1, Integer.MAX_VALUE))
+                .orElse(1);
         return new CrashFault(
                 instance,
                 entries.required("point").text(),
-                entries.find("nth").map(nth -> nth.integer(1, Integer.MAX_VALUE)),
+                entries.find("nth").map(nth -> new Occurrence(nth.integer(1, Integer.MAX_VALUE), cycle)),
                 entries.find("place").map(YamlValue::text));
     }
 
@@ -81,12 +89,14 @@ public record CrashFault(Selector instance, String point, Optional<Integer> nth,
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("instance", instance.yaml(), "point", point, "nth", nth, "place", place);
+        Optional<Integer> nth = occurrence.map(Occurrence::nth);
+        Optional<Integer> cycle = occurrence.map(Occurrence::cycle).filter(length -> length > 1);
+        return YamlMapping.of("instance", instance.yaml(), "point", point, "nth", nth, "cycle", cycle, "place", place);
     }
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        return new CrashFault(replacement.apply(instance), point, nth, place);
+        return new CrashFault(replacement.apply(instance), point, occurrence, place);
     }
 
     @Override
@@ -99,7 +109,7 @@ public record CrashFault(Selector instance, String point, Optional<Integer> nth,
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         Instance selected = context.instance(instance.ids().get(0));
         CrashPointLog points = selected.crashPoints();
-        CrashPointLog.Target target = new CrashPointLog.Target(selected.number(), point, nth, place);
+        CrashPointLog.Target target = new CrashPointLog.Target(selected.number(), point, occurrence, place);
         return Optional.of(new InstanceInjection(context, instance, InstanceInjection.Action.KILL) {
             @Override
             public void start() {
