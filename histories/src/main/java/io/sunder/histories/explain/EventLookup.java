@@ -1,7 +1,7 @@
 package io.sunder.histories.explain;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.history.read.OpenOperation;

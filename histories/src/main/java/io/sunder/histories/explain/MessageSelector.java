@@ -2,8 +2,8 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.explain.MessageList.Role;
 import io.sunder.histories.explain.MessageList.Row;
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.TopicIncarnations;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.trace.EntryText;
 import io.sunder.histories.trace.MessageDelivery;
 import io.sunder.histories.trace.MetadataChange;

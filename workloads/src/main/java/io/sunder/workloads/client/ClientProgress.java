@@ -1,8 +1,8 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
+import io.sunder.histories.history.read.ClientNames;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

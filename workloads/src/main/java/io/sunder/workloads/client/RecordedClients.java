@@ -1,7 +1,7 @@
 package io.sunder.workloads.client;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;

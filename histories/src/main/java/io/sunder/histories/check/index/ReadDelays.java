@@ -1,9 +1,9 @@
 package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.timeline.EventTimes;
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.progress;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
 import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;

@@ -1,10 +1,10 @@
 package io.sunder.histories.check.progress;
 
-import io.sunder.histories.history.ClientNames;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
 import it.unimi.dsi.fastutil.ints.Int2ObjectLinkedOpenHashMap;

@@ -1,6 +1,6 @@
-package io.sunder.histories.history;
+package io.sunder.histories.history.read;
 
-import io.sunder.histories.history.read.Event;
+import io.sunder.histories.history.OperationKind;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.HashMap;
 import java.util.Map;
