@@ -1,11 +1,11 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.TruncatedPosition;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -101,8 +101,7 @@ final class Reader {
 
     /** See {@link HistoryIndex#fetchedAfterEvent}. */
     long fetchedAfterEvent(long pollEvent) {
-        int found = Arrays.binarySearch(seekEvents.elements(), 0, seekEvents.size(), pollEvent);
-        int last = found >= 0 ? found : -found - 2;
+        int last = BinarySearch.countAtMost(seekEvents, pollEvent) - 1;
         return last < 0 ? firstAssignmentEvent : seekEvents.getLong(last);
     }
 

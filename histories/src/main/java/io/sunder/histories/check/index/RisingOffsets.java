@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.timeline.BinarySearch;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ public final class RisingOffsets {
 
     /** Returns the first entry with an offset above the given one. */
     public Optional<Entry> firstAbove(long offset) {
-        int position = countAtMost(offsets, offset);
+        int position = BinarySearch.countAtMost(offsets, offset);
         return position == offsets.size()
                 ? Optional.empty()
                 : Optional.of(new Entry(offsets.getLong(position), events.getLong(position)));
@@ -41,21 +42,7 @@ public final class RisingOffsets {
 
     /** Returns the highest offset reported before an event, or 0. */
     public long highestBefore(long event) {
-        int count = countAtMost(events, event - 1);
+        int count = BinarySearch.countAtMost(events, event - 1);
         return count == 0 ? 0 : offsets.getLong(count - 1);
-    }
-
-    private static int countAtMost(LongArrayList sorted, long limit) {
-        int low = 0;
-        int high = sorted.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (sorted.getLong(middle) <= limit) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.timeline.BinarySearch;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -43,16 +44,6 @@ public final class RowsByOffset {
 
     /** Returns the position of the first row at or beyond an offset, or {@link #size} if there is none. */
     public int firstAtOrBeyond(long target) {
-        int low = 0;
-        int high = rows.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (offset.applyAsLong(rows[middle]) < target) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.countWhile(rows.length, position -> offset.applyAsLong(rows[position]) < target);
     }
 }

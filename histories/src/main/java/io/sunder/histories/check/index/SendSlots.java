@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
@@ -167,16 +168,7 @@ public final class SendSlots {
     }
 
     private int last(Predicate<Slot> hasStarted) {
-        int low = 0;
-        for (int high = slots.size() - 1; low < high; ) {
-            int middle = (low + high + 1) >>> 1;
-            if (hasStarted.test(slots.get(middle))) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
+        return Math.max(0, BinarySearch.countWhile(slots.size(), i -> hasStarted.test(slots.get(i))) - 1);
     }
 
     /** Returns the time of the first acknowledgement, before which the clients were starting. */

@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
 import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
@@ -143,17 +144,7 @@ final class StableOffsets {
 
     /** Returns the number of records with unknown offsets that were sent by the given event. */
     private int sentBy(long event) {
-        int low = 0;
-        int high = withoutOffset.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (records.invoked(withoutOffset.getInt(middle)) <= event) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.countWhile(withoutOffset.size(), i -> records.invoked(withoutOffset.getInt(i)) <= event);
     }
 
     private Ruling clause(int row) {

@@ -90,17 +90,7 @@ public final class EventTimes {
 
     /** Returns the position of the last sample at or before an event index, or -1 if there is none. */
     private static int floor(LongArrayList indexes, long index) {
-        int low = 0;
-        int high = indexes.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (indexes.getLong(middle) <= index) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return high;
+        return BinarySearch.countAtMost(indexes, index) - 1;
     }
 
     /** Formats nanoseconds as seconds with three decimals, for example {@code 12.400 s}. */
