@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
@@ -60,13 +59,9 @@ public record MetadataChange(
 
     /** The status of a broker's registration. */
     public enum Status {
-        @JsonProperty("fenced")
         FENCED,
-        @JsonProperty("active")
         ACTIVE,
-        @JsonProperty("shutting-down")
         SHUTTING_DOWN,
-        @JsonProperty("unregistered")
         UNREGISTERED
     }
 

@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /**
@@ -16,16 +15,12 @@ public record TraceGap(
     /** What is missing. */
     public enum Kind {
         /** A frame of a recorded API, or the rest of a connection that was readable, could not be parsed. */
-        @JsonProperty("frame")
         FRAME,
         /** The same for a frame that is known to be a consumer's, so that no write is missing. */
-        @JsonProperty("consumer-frame")
         CONSUMER_FRAME,
         /** A connection was never readable, in either direction, for example because it uses TLS. */
-        @JsonProperty("connection")
         CONNECTION,
         /** Records of the metadata log were missed or could not be decoded. No {@link MetadataChange} follows. */
-        @JsonProperty("metadata")
         METADATA
     }
 

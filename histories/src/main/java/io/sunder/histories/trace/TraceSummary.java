@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -28,13 +27,10 @@ public record TraceSummary(
     /** How much of the run a trace covers. */
     public enum Status {
         /** The trace covers the whole history. */
-        @JsonProperty("complete")
         COMPLETE,
         /** The trace ends before the history: it reached its size limit, or the recording failed or was killed. */
-        @JsonProperty("truncated")
         TRUNCATED,
         /** No trace was requested, or none is possible. */
-        @JsonProperty("absent")
         ABSENT
     }
 

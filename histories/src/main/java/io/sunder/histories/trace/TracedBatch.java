@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.sunder.histories.history.StrictJson;
 
 /**
@@ -26,16 +25,11 @@ public record TracedBatch(
         Kind kind) {
     /** What a batch contains. */
     public enum Kind {
-        @JsonProperty("data")
         DATA,
-        @JsonProperty("transactional")
         TRANSACTIONAL,
-        @JsonProperty("commit")
         COMMIT,
-        @JsonProperty("abort")
         ABORT,
         /** Control records other than transaction markers. */
-        @JsonProperty("control")
         CONTROL
     }
 }

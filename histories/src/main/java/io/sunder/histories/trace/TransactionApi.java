@@ -1,6 +1,5 @@
 package io.sunder.histories.trace;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /** The messages of InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn and WriteTxnMarkers. */
@@ -26,16 +25,11 @@ public final class TransactionApi {
 
     /** What a request asks for one transaction. */
     public enum Action {
-        @JsonProperty("init")
         INIT,
-        @JsonProperty("add")
         ADD,
         /** Checks that the partitions belong to the transaction (KIP-890). */
-        @JsonProperty("verify")
         VERIFY,
-        @JsonProperty("commit")
         COMMIT,
-        @JsonProperty("abort")
         ABORT
     }
 
