@@ -1,6 +1,7 @@
 package io.sunder.histories.verdict;
 
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class GuaranteesJson {
                 .allowedBy()
                 .forEach(setting -> parent.withArrayProperty("allowed-by").add(setting));
         if (!guarantees.settings().equals(DurabilitySettings.NONE)) {
-            write(guarantees.settings(), parent.putObject("effective"));
+            parent.set("effective", StrictJson.MAPPER.valueToTree(guarantees.settings()));
         }
         RecordCounts records = guarantees.records();
         ObjectNode all = parent.putObject("guarantees");
@@ -44,36 +45,11 @@ public final class GuaranteesJson {
         }
     }
 
-    private static void write(DurabilitySettings settings, ObjectNode node) {
-        settings.replicationFactor().forEach(node.putArray("replication-factor")::add);
-        settings.minInsyncReplicas().forEach(node.putArray("min-insync-replicas")::add);
-        settings.acks().forEach(node.putArray("acks")::add);
-        settings.uncleanLeaderElection().forEach(node.putArray("unclean-leader-election")::add);
-        settings.smallestIsr().ifPresent(size -> node.put("smallest-isr", size));
-    }
-
-    private static DurabilitySettings settings(JsonNode node) {
-        return new DurabilitySettings(
-                node.path("replication-factor")
-                        .valueStream()
-                        .map(JsonNode::asInt)
-                        .toList(),
-                node.path("min-insync-replicas")
-                        .valueStream()
-                        .map(JsonNode::asInt)
-                        .toList(),
-                node.path("acks").valueStream().map(JsonNode::asString).toList(),
-                node.path("unclean-leader-election")
-                        .valueStream()
-                        .map(JsonNode::asBoolean)
-                        .toList(),
-                node.optional("smallest-isr").map(JsonNode::asInt));
-    }
-
     /**
      * Reads the fields that {@link #write} adds. A guarantee that they lack is not checked.
      *
      * @throws IllegalArgumentException if a status is unknown
+     * @throws io.sunder.histories.history.MalformedEventException if the effective settings are malformed
      */
     public static Guarantees read(JsonNode parent) {
         List<GuaranteeResult> results = new ArrayList<>();
@@ -92,7 +68,7 @@ public final class GuaranteesJson {
                         counts.path("lost-after-read").asLong(0),
                         counts.path("undecided").asLong(0)),
                 results,
-                settings(parent.path("effective")));
+                StrictJson.field(parent, "effective", DurabilitySettings.class).orElse(DurabilitySettings.NONE));
     }
 
     private static GuaranteeResult read(Guarantee guarantee, JsonNode node) {
