@@ -15,23 +15,15 @@ import java.util.stream.Collectors;
  * @param kinds the kinds of violation, in report order; not empty
  */
 public record ClientSuspicion(Provenance.Software client, List<AnomalyKind> kinds) {
-    /** The anomalies in the state of the nodes, which Sunder observes without the client under test. */
-    private static final Set<AnomalyKind> OF_NODES = EnumSet.of(
+    /** The anomalies in the state of the replicas, which Sunder observes without the client under test. */
+    private static final Set<AnomalyKind> OF_REPLICAS = EnumSet.of(
             AnomalyKind.HIGH_WATERMARK_REGRESSION,
             AnomalyKind.COMMITTED_TRUNCATION,
             AnomalyKind.REPLICA_DIVERGENCE,
             AnomalyKind.INCOMPLETE_ISR_MEMBER,
             AnomalyKind.COMMIT_BELOW_MIN_ISR,
             AnomalyKind.EPOCH_REGRESSION,
-            AnomalyKind.EPOCH_FORK,
-            AnomalyKind.LOST_METADATA,
-            AnomalyKind.STALE_VOTERS,
-            AnomalyKind.REMOVED_LEADER,
-            AnomalyKind.STALLED_METADATA,
-            AnomalyKind.METADATA_DIVERGENCE,
-            AnomalyKind.MISPLACED_REPLICA,
-            AnomalyKind.OFFLINE_LOG_DIR,
-            AnomalyKind.NODE_EXIT);
+            AnomalyKind.EPOCH_FORK);
 
     /** The anomalies in which a broker reports that it has discarded or overwritten committed records. */
     private static final Set<AnomalyKind> EXPLAIN_OTHERS =
@@ -52,8 +44,9 @@ public record ClientSuspicion(Provenance.Software client, List<AnomalyKind> kind
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
         List<AnomalyKind> kinds = verdict.violations().stream()
-                .filter(found ->
-                        !OF_NODES.contains(found.kind()) && !found.kind().concernsApplication())
+                .filter(found -> !OF_REPLICAS.contains(found.kind())
+                        && !found.kind().concernsNode()
+                        && !found.kind().concernsApplication())
                 .filter(found -> !damaged.containsAll(found.byPartition().keySet()))
                 .map(Findings::kind)
                 .distinct()
