@@ -70,11 +70,12 @@ class StatedAcksTest {
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet)) {
             recorder.record(new PartitionReports(
                     Source.CLUSTER, Map.of(new PartitionName("orders-0"), Leadership.of(1, 1, List.of(1, 2, 3)))));
-            recorder.invokeSend(1, "orders-0", 10, new ProducerInfo(1, Optional.of(stated)), null);
+            recorder.invokeSend(1, "orders-0", 10, new ProducerInfo(1, Optional.of(stated), Optional.empty()), null, 0);
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 10, null);
             recorder.record(new PartitionReports(
                     Source.CLUSTER, Map.of(new PartitionName("orders-0"), Leadership.of(2, 2, List.of(2, 3)))));
-            recorder.invokeSend(1, "orders-0", 11, new ProducerInfo(1, Optional.of(Acks.ALL)), null);
+            recorder.invokeSend(
+                    1, "orders-0", 11, new ProducerInfo(1, Optional.of(Acks.ALL), Optional.empty()), null, 0);
             recorder.completeSend(EventType.OK, 1, "orders-0", 0, 11, null);
             recorder.assign(EventType.INVOKE, 2, List.of("orders-0"), true, null);
             recorder.assign(EventType.OK, 2, List.of("orders-0"), true, null);

@@ -66,11 +66,6 @@ public final class TransactionSession {
      * @param lateNanos the time since the transaction was due
      */
     public record Plan(List<Integer> partitions, long firstValue, Ending ending, long lateNanos) {
-        /** Creates the plan of a transaction that is on time. */
-        public Plan(List<Integer> partitions, long firstValue, Ending ending) {
-            this(partitions, firstValue, ending, 0);
-        }
-
         private long value(int send) {
             return firstValue + send;
         }

@@ -80,11 +80,6 @@ public final class RunningWorkload implements AutoCloseable {
             List<BrokerAddress> brokers,
             Map<String, Long> firstOffsets,
             Set<String> compactedTopics) {
-        /** Creates addresses for empty partitions that are not compacted. */
-        public ClusterAddresses(String bootstrapServers, List<TopicPartition> partitions, List<BrokerAddress> brokers) {
-            this(bootstrapServers, partitions, brokers, Map.of(), Set.of());
-        }
-
         public ClusterAddresses from(Map<String, Long> offsets) {
             return new ClusterAddresses(bootstrapServers, partitions, brokers, offsets, compactedTopics);
         }

@@ -146,7 +146,7 @@ class ProgramClientsTest {
                     TransactionSession session = clients.transactor(
                             "sunder-transactor-0", new MemberIdentity(0, Optional.empty()), RECORDS, Optional.empty());
                     assertTrue(session.start());
-                    session.transact(new TransactionSession.Plan(List.of(0), 5, Ending.COMMIT), () -> true);
+                    session.transact(new TransactionSession.Plan(List.of(0), 5, Ending.COMMIT, 0), () -> true);
                 });
         assertEquals(end, events.get(events.size() - 1));
     }

@@ -101,7 +101,7 @@ class ProducerSessionTest {
                 keyed,
                 1,
                 Attempts.SEVERAL,
-                new ProducerInfo(0, Optional.empty()));
+                new ProducerInfo(0, Optional.empty(), Optional.empty()));
         send(session, 1, 5);
         assertEquals("[\"user-2\"]", run.events().get(0).get("record-keys").toString());
         assertEquals("user-2", new String(producer.history().get(0).key(), StandardCharsets.UTF_8));
@@ -334,7 +334,7 @@ class ProducerSessionTest {
                 records,
                 processes,
                 attempts,
-                new ProducerInfo(recording.newProducer(), Optional.empty()));
+                new ProducerInfo(recording.newProducer(), Optional.empty(), Optional.empty()));
     }
 
     @Test

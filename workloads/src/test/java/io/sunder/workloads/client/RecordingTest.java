@@ -19,7 +19,7 @@ class RecordingTest {
     void countsEachOutcomeAndWhatIsStillInFlight() {
         try (RecordedRun run = new RecordedRun(folder)) {
             Recording recording = new Recording(run.recorder(), ScriptedConsumer.records(2));
-            ProducerInfo producer = new ProducerInfo(0, Optional.empty());
+            ProducerInfo producer = new ProducerInfo(0, Optional.empty(), Optional.empty());
             for (int process = 0; process < 10; process++) {
                 recording.invokeSend(process, 0, process, producer, null, 0);
             }

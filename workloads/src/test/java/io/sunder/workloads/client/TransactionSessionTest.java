@@ -34,11 +34,12 @@ class TransactionSessionTest {
     private static final String DONE =
             "0 ok txn [[\"poll\",{\"in-0\":[[0,5]]}],[\"send\",\"out-0\",[0,7]],[\"send\",\"out-1\",[1,8]]]";
     private static final TransactionSession.Plan COMMIT_NEXT =
-            new TransactionSession.Plan(List.of(1), 9, Ending.COMMIT);
+            new TransactionSession.Plan(List.of(1), 9, Ending.COMMIT, 0);
     /** The group id that the mock consumer reports. */
     private static final String GROUP = "dummy.group.id";
 
-    private static final TransactionSession.Plan COMMIT = new TransactionSession.Plan(List.of(1, 2), 7, Ending.COMMIT);
+    private static final TransactionSession.Plan COMMIT =
+            new TransactionSession.Plan(List.of(1, 2), 7, Ending.COMMIT, 0);
 
     @TempDir
     private Path folder;
@@ -110,14 +111,14 @@ class TransactionSessionTest {
 
     @Test
     void aCrashLeavesTheTransactionOpen() {
-        assertFalse(session.transact(new TransactionSession.Plan(List.of(1, 2), 7, Ending.CRASH), () -> true));
+        assertFalse(session.transact(new TransactionSession.Plan(List.of(1, 2), 7, Ending.CRASH, 0), () -> true));
         assertTrue(producer.closed() && producer.transactionInFlight());
         assertEquals(List.of(INVOKED, DONE.replace("ok", "fail") + " left open deliberately"), run.lines("txn"));
     }
 
     @Test
     void anAbortRewindsTheConsumer() {
-        assertTrue(session.transact(new TransactionSession.Plan(List.of(1, 2), 7, Ending.ABORT), () -> true));
+        assertTrue(session.transact(new TransactionSession.Plan(List.of(1, 2), 7, Ending.ABORT, 0), () -> true));
         assertTrue(producer.transactionAborted());
         assertEquals(List.of(INVOKED, DONE.replace("ok", "fail") + " aborted deliberately"), run.lines("txn"));
         assertEquals(0, consumer.position(INPUT));
@@ -157,7 +158,7 @@ class TransactionSessionTest {
     @Test
     void aTransactorThatSkipsProcessingDoesNotRewindAfterAnAbort() {
         reopen(Mistake.SKIP_PROCESSING);
-        assertTrue(session.transact(new TransactionSession.Plan(List.of(1), 7, Ending.ABORT), () -> true));
+        assertTrue(session.transact(new TransactionSession.Plan(List.of(1), 7, Ending.ABORT, 0), () -> true));
         consumer.addRecord(new ConsumerRecord<>(
                 "in", 0, 1, new byte[0], ScriptedConsumer.records(1).encode(6)));
         assertTrue(session.transact(COMMIT_NEXT, () -> true));
@@ -169,7 +170,7 @@ class TransactionSessionTest {
         reopen(Mistake.PROCESS_TWICE);
         List<String> ranges = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            assertTrue(session.transact(new TransactionSession.Plan(List.of(1), 7 + i, Ending.COMMIT), () -> true));
+            assertTrue(session.transact(new TransactionSession.Plan(List.of(1), 7 + i, Ending.COMMIT, 0), () -> true));
             ranges.add(run.event("txn", -1).get("consumed").get("in-0").toString());
             long next = Math.max(1, i);
             consumer.addRecord(new ConsumerRecord<>(
@@ -212,7 +213,7 @@ class TransactionSessionTest {
     @Test
     void aTimedOutAbortIsLeftToTheNextSession() {
         producer.abortTransactionException = new TimeoutException("no coordinator");
-        assertFalse(session.transact(new TransactionSession.Plan(List.of(1), 7, Ending.ABORT), () -> true));
+        assertFalse(session.transact(new TransactionSession.Plan(List.of(1), 7, Ending.ABORT, 0), () -> true));
         assertTrue(run.lines("txn").get(1).startsWith("0 fail txn"));
     }
 

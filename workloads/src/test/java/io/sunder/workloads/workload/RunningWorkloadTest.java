@@ -277,7 +277,8 @@ class RunningWorkloadTest {
     }
 
     private RunningWorkload workload(WorkloadSettings settings, long seed) {
-        ClusterAddresses unreachable = new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of());
+        ClusterAddresses unreachable =
+                new ClusterAddresses("127.0.0.1:1", RECORDS.partitions(), List.of(), Map.of(), Set.of());
         return new RunningWorkload(
                 settings,
                 unreachable,

@@ -138,13 +138,11 @@ public final class HistoryRecorder implements AutoCloseable {
         return append(encodeSend(process, partition, value));
     }
 
-    /** Records the invocation of a send, with its producer and its record key, if it has one. */
-    public long invokeSend(
-            int process, String partition, long value, ProducerInfo producer, @Nullable RecordKey recordKey) {
-        return invokeSend(process, partition, value, producer, recordKey, 0);
-    }
-
-    /** Records the invocation of a send that was due {@code lateNanos} ago. Less than a millisecond is omitted. */
+    /**
+     * Records the invocation of a send, with its producer and its record key, if it has one.
+     *
+     * @param lateNanos the time since the send was due; less than a millisecond is omitted
+     */
     public long invokeSend(
             int process,
             String partition,
@@ -562,10 +560,5 @@ public final class HistoryRecorder implements AutoCloseable {
      * @param acks the producer's setting, if the producers of the run differ
      * @param idempotence whether the producer is idempotent, if the producers of the run may differ
      */
-    public record ProducerInfo(int number, Optional<Acks> acks, Optional<Boolean> idempotence) {
-        /** Identifies a producer whose idempotence is that of the contract. */
-        public ProducerInfo(int number, Optional<Acks> acks) {
-            this(number, acks, Optional.empty());
-        }
-    }
+    public record ProducerInfo(int number, Optional<Acks> acks, Optional<Boolean> idempotence) {}
 }

@@ -35,11 +35,6 @@ public final class ReplicaLogRead {
         this.replica = replica;
     }
 
-    /** Starts the log of a partition, with its start offset and high watermark. The log end offset is unknown. */
-    public ReplicaLogRead log(String partition, long start, long highWatermark) {
-        return log(partition, start, highWatermark, Event.UNKNOWN_OFFSET);
-    }
-
     /** Starts the log of a partition, with its start offset, high watermark and log end offset. */
     public ReplicaLogRead log(String partition, long start, long highWatermark, long end) {
         return add(partition, Event.UNKNOWN_OFFSET, start, highWatermark, end);

@@ -49,7 +49,8 @@ class LeaderEpochsTest {
             recorder.invokeEndOffsets(2, List.of("b"));
             recorder.okEndOffsets(2, Map.of("b", 9L), Map.of("b", 6));
             recorder.invokeReplicaRead(3, 1, List.of("a", "b"));
-            recorder.okReplicaRead(3, new ReplicaLogRead(1).log("a", 0, 4).log("b", 0, 9, 9));
+            recorder.okReplicaRead(
+                    3, new ReplicaLogRead(1).logFrom("a", 0, 0, 4).log("b", 0, 9, 9));
         }
         List<String> expected = List.of("a 4@0", "a 5@2", "a 5@3", "b 6@9", "end false", "end true");
 

@@ -69,9 +69,15 @@ public class HistoryRecorderTest {
                     recorder.record(new ObserverEvent.PartitionReports(
                             ObserverEvent.Source.CLUSTER,
                             Map.of(new PartitionName("orders-0"), new PartitionReport.Gone()))));
-            recorder.invokeSend(3, "orders-0", 320, new ProducerInfo(4, Optional.of(Acks.LEADER)), null);
             recorder.invokeSend(
-                    6, "orders-0", 321, new ProducerInfo(5, Optional.empty()), new RecordKey("user-1", true));
+                    3, "orders-0", 320, new ProducerInfo(4, Optional.of(Acks.LEADER), Optional.empty()), null, 0);
+            recorder.invokeSend(
+                    6,
+                    "orders-0",
+                    321,
+                    new ProducerInfo(5, Optional.empty(), Optional.empty()),
+                    new RecordKey("user-1", true),
+                    0);
             recorder.rebalance(
                     7, "sunder", Map.of("orders-0", HistoryRecorder.UNKNOWN_OFFSET), List.of("orders-1"), List.of());
             recorder.acknowledge(EventType.INVOKE, 8, Map.of("orders-0", List.of(3L, 5L)), null);
