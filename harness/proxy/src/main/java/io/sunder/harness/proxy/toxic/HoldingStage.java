@@ -39,10 +39,14 @@ abstract class HoldingStage extends QueueingStage {
     }
 
     /** Returns when the next piece of the oldest chunk may be forwarded; at most {@code nowNanos} means immediately. */
-    abstract long readyNanos(Held oldest, long nowNanos);
+    long readyNanos(Held oldest, long nowNanos) {
+        return oldest.dueNanos();
+    }
 
-    /** Returns the size of the next piece of the oldest chunk; at least 1. */
-    abstract int pieceBytes(ByteBuf oldest);
+    /** Returns the size of the next piece of the oldest chunk; at least 1. By default it is the whole chunk. */
+    int pieceBytes(ByteBuf oldest) {
+        return oldest.readableBytes();
+    }
 
     /** Called after a piece has been forwarded. */
     void onForwarded(int bytes, long nowNanos) {}

@@ -1,6 +1,5 @@
 package io.sunder.harness.proxy.toxic;
 
-import io.netty.buffer.ByteBuf;
 import io.sunder.harness.proxy.flow.Flow;
 import io.sunder.harness.proxy.flow.FlowStage;
 import io.sunder.harness.proxy.flow.TimedStage;
@@ -37,16 +36,6 @@ record LatencyToxic(long latency, long jitter) implements Toxic.Attributes {
             lastDueNanos =
                     Math.max(lastDueNanos, arrivedNanos + TimedStage.drawDelayNanos(latency, jitter, flow.random()));
             return lastDueNanos;
-        }
-
-        @Override
-        long readyNanos(Held oldest, long nowNanos) {
-            return oldest.dueNanos();
-        }
-
-        @Override
-        int pieceBytes(ByteBuf oldest) {
-            return oldest.readableBytes();
         }
     }
 }

@@ -67,15 +67,5 @@ record PacketLossToxic(long percent) implements Toxic.Attributes {
             }
             return delayNanos;
         }
-
-        @Override
-        long readyNanos(Held oldest, long nowNanos) {
-            return oldest.dueNanos();
-        }
-
-        @Override
-        int pieceBytes(ByteBuf oldest) {
-            return oldest.readableBytes();
-        }
     }
 }
