@@ -147,10 +147,10 @@ public final class EventParser {
             }
             case "acks" -> acks(parser);
             case "idempotence" -> event.idempotence = isFlag(parser) ? parser.getBooleanValue() : null;
-            case "producer" -> producer(parser);
-            case "late" -> late(parser);
-            case "group" -> group(parser);
-            case "client-id" -> clientId(parser);
+            case "producer" -> event.producer = number(parser, name, event.producer);
+            case "late" -> event.lateNanos = number(parser, name, event.lateNanos);
+            case "group" -> event.groupName = text(parser, event.groupName);
+            case "client-id" -> event.clientId = text(parser, event.clientId);
             case "record-keys" -> {
                 if (parser.currentToken() != JsonToken.VALUE_NULL) {
                     event.setRecordKeys(microOps.recordKeys(parser));
@@ -202,22 +202,6 @@ public final class EventParser {
         reject(parser, "\"0\", \"1\" or \"all\"");
     }
 
-    private void producer(JsonParser parser) {
-        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
-            event.producer = Tokens.nonNegative(parser, "producer");
-        } else {
-            reject(parser, "an integer");
-        }
-    }
-
-    private void late(JsonParser parser) {
-        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
-            event.lateNanos = Tokens.nonNegative(parser, "late");
-        } else {
-            reject(parser, "an integer");
-        }
-    }
-
     /** Accepts a string or any other JSON value. Jepsen writes errors such as {@code [":timeout","..."]}. */
     private void error(JsonParser parser) {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
@@ -227,20 +211,20 @@ public final class EventParser {
         }
     }
 
-    private void group(JsonParser parser) {
-        if (parser.currentToken() == JsonToken.VALUE_STRING) {
-            event.groupName = parser.getString();
-        } else {
-            reject(parser, "a string");
+    private long number(JsonParser parser, String name, long otherwise) {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            return Tokens.nonNegative(parser, name);
         }
+        reject(parser, "an integer");
+        return otherwise;
     }
 
-    private void clientId(JsonParser parser) {
+    private String text(JsonParser parser, String otherwise) {
         if (parser.currentToken() == JsonToken.VALUE_STRING) {
-            event.clientId = parser.getString();
-        } else {
-            reject(parser, "a string");
+            return parser.getString();
         }
+        reject(parser, "a string");
+        return otherwise;
     }
 
     /** Parses the offset ranges that a transaction consumed: {@code {"group":"g","orders-0":[1000,1010]}}. */
@@ -252,7 +236,7 @@ public final class EventParser {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             if (name.equals("group")) {
-                group(parser);
+                event.groupName = text(parser, event.groupName);
             } else {
                 Tokens.expect(parser, JsonToken.START_ARRAY, "a range [from,to] of offsets");
                 parser.nextToken();
@@ -343,7 +327,7 @@ public final class EventParser {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             parser.nextToken();
             switch (name) {
-                case "group" -> group(parser);
+                case "group" -> event.groupName = text(parser, event.groupName);
                 case "assigned" -> offsets(parser);
                 case "revoked", "lost" -> {
                     Tokens.expect(parser, JsonToken.START_ARRAY, "a list of partitions");
