@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -100,6 +101,19 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
                 .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))
                 .map(GroupListing::groupId)
                 .toList();
+    }
+
+    /** Returns the partitions that the members of a group of consumers have; none for another kind of group. */
+    public Set<TopicPartition> assigned(String group) {
+        ListGroupsOptions consumers = ListGroupsOptions.forConsumerGroups();
+        if (await(admin.listGroups(consumers).all()).stream()
+                .noneMatch(one -> one.groupId().equals(group))) {
+            return Set.of();
+        }
+        return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
+                .flatMap(description -> description.members().stream())
+                .flatMap(member -> member.assignment().topicPartitions().stream())
+                .collect(Collectors.toSet());
     }
 
     private long end(TopicPartition partition, IsolationLevel isolation) {

@@ -130,6 +130,11 @@ public final class ClientDefaults {
 
     private ClientDefaults() {}
 
+    /** Returns whether a group has a name that Sunder's clients use by default. */
+    public static boolean isOwnGroup(String id) {
+        return id.equals(GROUP) || id.startsWith(GROUP + "-");
+    }
+
     /** Returns the id of the group that members with these overrides join. */
     public static String group(Map<String, String> overrides) {
         return overrides.getOrDefault(ConsumerConfig.GROUP_ID_CONFIG, GROUP);

@@ -30,8 +30,10 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,7 +112,7 @@ final class CrashPointsCommand implements Callable<Integer> {
 
     private RunResult runWithoutCrash(OngoingRuns runs, Console console) throws InterruptedException {
         Scenario written = options.applyTo(options.overrides.parse(scenario, ScenarioLibrary.resolve(scenario)));
-        RunSettings settings = settings(written, options.runtime.choice());
+        RunSettings settings = settings(written, options.runtime.choice(), SweepSchedule.SLOW_TIME);
         if (options.runtime.choice().runtime().isEmpty()) {
             settings = simulated(written, console).orElse(settings);
         }
@@ -119,13 +121,24 @@ final class CrashPointsCommand implements Callable<Integer> {
         console.print(
                 "scenario  " + written.name() + " on " + settings.cluster().target()
                         + settings.runtime().qualifier().map(" "::concat).orElse("") + ", first without a crash");
-        return runs.execute(settings, created -> console.print("run       " + NextCommands.relative(created.path())));
+        Consumer<RunDirectory> announce =
+                created -> console.print("run       " + NextCommands.relative(created.path()));
+        RunResult result = runs.execute(settings, announce);
+        if (result.verdict().outcome() != Outcome.VALID
+                || !CrashSweep.needsLongerSlowSends(settings.scenario(), result.directory())) {
+            return result;
+        }
+        console.note("the application rarely commits offsets, so its sends must be slow for longer");
+        return runs.execute(
+                settings(written, options.runtime.choice().on(settings.runtime()), SweepSchedule.LONG_SLOW_TIME),
+                announce);
     }
 
     private Optional<RunSettings> simulated(Scenario written, Console console) {
         Optional<String> obstacle;
         try {
-            RunSettings settings = settings(written, options.runtime.choice().on(Runtimes.forExactReplay()));
+            RunSettings settings =
+                    settings(written, options.runtime.choice().on(Runtimes.forExactReplay()), SweepSchedule.SLOW_TIME);
             Validation.require(settings);
             obstacle = WorkerHosts.obstacle(console::progress);
             if (obstacle.isEmpty()) {
@@ -138,12 +151,12 @@ final class CrashPointsCommand implements Callable<Integer> {
         return Optional.empty();
     }
 
-    private RunSettings settings(Scenario written, RuntimeChoice choice) {
+    private RunSettings settings(Scenario written, RuntimeChoice choice, Duration slowTime) {
         Application application = CrashSweep.applicationOf(written);
         Scenario swept = keepFaults
                 ? written
                 : SweepSchedule.replacingFaults(
-                        written, application, choice.orDefault().replaysExactly());
+                        written, application, choice.orDefault().replaysExactly(), slowTime);
         return options.settings(swept, ScenarioWriter.textWithSecrets(swept), choice);
     }
 

@@ -95,6 +95,26 @@ class CrashPointsIT {
     }
 
     @Test
+    void aWorkerThatLagsBehindARareAutomaticCommitIsFoundWithoutAHint() throws IOException, InterruptedException {
+        assertThat(sweep("worker").output())
+                .contains("rarely commits offsets", "loses results.", "while its sends are slow");
+    }
+
+    @Test
+    void aCommitThatAwaitsOnlyOneOfTwoSendsIsFound() throws IOException, InterruptedException {
+        LedgerScenario.write(folder, "command: " + LedgerScenario.command("two-topics"), "");
+        Path file = folder.resolve(LedgerScenario.FILE);
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replaceFirst("results: .*", "outputs: [{topic: first}, {topic: second}]")
+                        .replace("exactly-once", "at-least-once"));
+
+        assertThat(sunder("crash-points", LedgerScenario.FILE).output())
+                .contains("loses results.", "while its sends are slow", "first: ");
+    }
+
+    @Test
     void anEffectAfterTheTimeLimitIsUndecided() throws IOException, InterruptedException {
         Ended ended = sweep("rare-commit", "--keep-faults");
 

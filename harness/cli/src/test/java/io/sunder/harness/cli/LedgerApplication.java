@@ -15,10 +15,16 @@ import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Stores each record of the topic "in" in a file. The argument names a bug, or a feature of the JDK to use first. */
 final class LedgerApplication {
@@ -58,9 +64,14 @@ final class LedgerApplication {
                 "auto.commit.interval.ms",
                 8_000,
                 "enable.auto.commit",
-                arguments[0].equals("rare-commit"));
+                Set.of("rare-commit", "worker").contains(arguments[0]));
         try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of("in"));
+            switch (arguments[0]) {
+                case "worker" -> storeInBackground(consumer, ledger);
+                case "two-topics" -> awaitOnlyTheSecondSend(consumer);
+                default -> {}
+            }
             while (true) {
                 var records = consumer.poll(Duration.ofMillis(200));
                 if (!records.isEmpty() && arguments[0].equals("early-commit")) {
@@ -81,6 +92,36 @@ final class LedgerApplication {
                 }
                 if (!records.isEmpty()
                         && !Set.of("early-commit", "commit-each", "rare-commit").contains(arguments[0])) {
+                    consumer.commitSync();
+                }
+            }
+        }
+    }
+
+    private static void storeInBackground(KafkaConsumer<String, String> consumer, Path ledger) {
+        ExecutorService worker = Executors.newSingleThreadExecutor();
+        while (true) {
+            for (var record : consumer.poll(Duration.ofMillis(200))) {
+                if (SEEN.add(record.value())) {
+                    var unused = worker.submit(() -> Files.writeString(
+                            ledger, record.value() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+                }
+            }
+        }
+    }
+
+    private static void awaitOnlyTheSecondSend(KafkaConsumer<String, String> consumer)
+            throws InterruptedException, ExecutionException {
+        Map<String, Object> properties = Map.of("bootstrap.servers", "localhost:19092");
+        try (var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+            while (true) {
+                var records = consumer.poll(Duration.ofMillis(200));
+                for (var record : records) {
+                    var unused = producer.send(new ProducerRecord<>("first", record.key(), record.value()));
+                    producer.send(new ProducerRecord<>("second", record.key(), record.value()))
+                            .get();
+                }
+                if (!records.isEmpty()) {
                     consumer.commitSync();
                 }
             }

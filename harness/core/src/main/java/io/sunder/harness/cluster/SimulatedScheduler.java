@@ -1,6 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.simulator.kernel.Preemption;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -27,4 +28,7 @@ public interface SimulatedScheduler {
 
     /** Stalls up to {@code limit} threads of the current process, drawn from those whose name matches. */
     Interference stall(Predicate<String> names, int limit, RandomGenerator random);
+
+    /** Makes the threads of an instance wait at each write and each fsync of a file in {@code SUNDER_DATA}. */
+    Interference slowFiles(Duration write, Duration fsync);
 }

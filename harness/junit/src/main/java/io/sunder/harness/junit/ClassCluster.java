@@ -9,7 +9,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -70,8 +69,8 @@ final class ClassCluster implements AutoCloseable {
                     settings,
                     !annotation.scenario().isEmpty(),
                     (stop, run) -> cluster.execute(settings, clients, stop, run)));
-            try (TestTopics topics = new TestTopics(cluster.access(), Map.of())) {
-                current.get().withTopics(clients.topics(), topics.endOffsets());
+            try (TestTopics topics = new TestTopics(cluster.access(), TestTopics.Start.EMPTY)) {
+                current.get().withTopics(clients.topics(), topics.now());
             }
             return current.get();
         } catch (RuntimeException | Error | InterruptedException e) {

@@ -24,6 +24,7 @@ public final class ProcessingAssert {
     private final String input;
     private Function<TopicRecord, String> inputId = record -> record.value().orElseThrow(() -> lacks(record, "value"));
     private Function<TopicRecord, String> resultId = inputId;
+    private List<String> groups = List.of();
     private Duration timeout = DEFAULT_TIMEOUT;
 
     ProcessingAssert(TestRun run, String input) {
@@ -49,6 +50,12 @@ public final class ProcessingAssert {
         return this;
     }
 
+    /** Names the application's consumer groups. By default, {@link #reachesExactlyOnce} waits for all groups. */
+    public ProcessingAssert consumedBy(String... groupIds) {
+        groups = List.of(groupIds);
+        return this;
+    }
+
     /** Sets for how long the application may take to catch up. The default is one minute. */
     public ProcessingAssert within(Duration time) {
         timeout = time;
@@ -65,7 +72,7 @@ public final class ProcessingAssert {
     }
 
     /**
-     * Like {@link #reaches}, but also waits until the application's consumer groups have committed all input, and then
+     * Like {@link #reaches}, but also waits until the application's consumer groups have committed all that they read, and then
      * requires that no input has more than one result.
      */
     public void reachesExactlyOnce(String output) {
@@ -91,7 +98,7 @@ public final class ProcessingAssert {
     /** The backlog is read first, because the results that follow it are then complete. */
     private Comparison read(TestTopics topics, String output, boolean needsCommits) {
         try {
-            Optional<String> backlog = needsCommits ? topics.backlog(input, output) : Optional.empty();
+            Optional<String> backlog = needsCommits ? topics.backlog(input, output, groups) : Optional.empty();
             ResultCounts counts =
                     new ResultCounts(input, topics.read(input), inputId, output, topics.read(output), resultId);
             return new Comparison(counts, counts.missing().or(() -> backlog));

@@ -43,9 +43,9 @@ record ResultCounts(
         Map<String, TopicRecord> firstById = new HashMap<>();
         for (TopicRecord record : inputs) {
             TopicRecord first = firstById.computeIfAbsent(inputId.apply(record), id -> record);
-            if (!first.value().equals(record.value())) {
+            if (!first.value().equals(record.value()) || !first.key().equals(record.key())) {
                 throw new AssertionFailedError("different records of " + input + " have the same id: "
-                        + examples(List.of(first, record), inputId) + "; choose unique ids with by(..)");
+                        + examples(List.of(first, record), inputId) + "; choose unique ids with byKey() or by(..)");
             }
         }
     }

@@ -21,7 +21,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -29,7 +28,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +46,7 @@ final class TestRun implements RunListener, AutoCloseable {
     private final AtomicInteger faults = new AtomicInteger();
 
     private volatile List<String> clientTopics = List.of();
-    private volatile Map<TopicPartition, Long> startOffsets = Map.of();
+    private volatile TestTopics.Start topicsAtStart = TestTopics.Start.EMPTY;
     private volatile boolean addressRequested;
     private volatile boolean historyRequested;
     private volatile boolean outcomeAsserted;
@@ -76,7 +74,7 @@ final class TestRun implements RunListener, AutoCloseable {
                         (stop, run) -> new ScenarioRunner(settings, Console.silent(), stop, Clock.system())
                                 .with(new ExternalClients(clientTopics, false, () -> run.addressRequested))
                                 .execute(Instant.now(), run))
-                .withTopics(clientTopics, Map.of());
+                .withTopics(clientTopics, TestTopics.Start.EMPTY);
     }
 
     /** Like the other {@code begin}, for a run that need not have a cluster of its own. */
@@ -144,9 +142,9 @@ final class TestRun implements RunListener, AutoCloseable {
     }
 
     /** Notes which topics are left to the test's clients, and where earlier tests have left them. */
-    TestRun withTopics(List<String> ofClients, Map<TopicPartition, Long> endOffsetsBefore) {
+    TestRun withTopics(List<String> ofClients, TestTopics.Start before) {
         clientTopics = ofClients;
-        startOffsets = endOffsetsBefore;
+        topicsAtStart = before;
         return this;
     }
 
@@ -161,7 +159,7 @@ final class TestRun implements RunListener, AutoCloseable {
 
     /** Returns a reader of the topics, which the caller must close. */
     TestTopics topics() {
-        return new TestTopics(access(), startOffsets);
+        return new TestTopics(access(), topicsAtStart);
     }
 
     @Override

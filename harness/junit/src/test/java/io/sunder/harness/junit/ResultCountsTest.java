@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ResultCountsTest {
@@ -50,6 +51,17 @@ class ResultCountsTest {
                 new ResultCounts("in", records("in", "ab"), any -> "same", "out", records("out", "aa"), any -> "same");
 
         assertThatThrownBy(counts::missing).hasMessageContaining("choose unique ids");
+    }
+
+    @Test
+    void equalValuesWithDifferentKeysAreDifferentInputs() {
+        List<TopicRecord> inputs = Stream.of("k0", "k1")
+                .map(key -> new TopicRecord(new Partition("in", 0), 0, Optional.of(key), Optional.of("a"), Map.of()))
+                .toList();
+        Function<TopicRecord, String> value = record -> record.value().orElseThrow();
+
+        assertThatThrownBy(new ResultCounts("in", inputs, value, "out", records("out", "aa"), value)::missing)
+                .hasMessageContaining("choose unique ids");
     }
 
     @Test

@@ -203,8 +203,16 @@ public final class ApplicationCheck {
         }
         boolean comparable = !letters.isEmpty()
                 && results(ResultSet.FAULT_FREE_DEAD_LETTERS, output).isPresent();
-        return DeadLetters.comparedWith(
-                letters, comparable ? deadLetters(ResultSet.FAULT_FREE_DEAD_LETTERS, output) : letters);
+        Set<Optional<String>> withoutFaults =
+                comparable ? deadLetters(ResultSet.FAULT_FREE_DEAD_LETTERS, output) : letters;
+        // The run without faults gets all input at once and late, which can matter, as for orders that expire.
+        long onlyThere =
+                withoutFaults.stream().filter(id -> !letters.contains(id)).count();
+        if (onlyThere > 0) {
+            notTested("the dead letters depend on more than the input: " + onlyThere
+                    + " occur only without faults; set 'max-dead-letters-percent'");
+        }
+        return DeadLetters.comparedWith(letters, withoutFaults);
     }
 
     private Set<Optional<String>> deadLetters(ResultSet set, int output) {

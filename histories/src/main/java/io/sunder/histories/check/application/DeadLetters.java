@@ -27,6 +27,11 @@ record DeadLetters(Set<Optional<String>> all, Set<Optional<String>> excused, Str
                 "beyond the limit: " + all.size() + " of " + inputs + " inputs are, and " + percent + " % may be");
     }
 
+    /** Returns whether an input is a dead letter, but must not be one. */
+    boolean objectTo(Optional<String> id) {
+        return all.contains(id) && !excused.contains(id);
+    }
+
     boolean excuse(Optional<String> id) {
         return all.contains(id) && excused.contains(id);
     }

@@ -198,6 +198,11 @@ final class ResultComparison {
         // A result with the wrong content takes the place of the right one.
         if (missing > wrong.size() && !deadLetters.excuse(id)) {
             lost(id, input, missing - wrong.size());
+        } else if (wrong.isEmpty() && !found.isEmpty() && deadLetters.objectTo(id)) {
+            String description = "the result " + subject(id, input) + " exists, but its input is also a dead letter "
+                    + deadLetters.objection();
+            anomalies.add(new ResultAnomaly(
+                    AnomalyKind.UNEXPECTED_RESULT, ruling(Optional.empty()), input, found, 1, description));
         }
     }
 

@@ -82,7 +82,7 @@ final class ResultExplanations {
     Explanation of(ResultAnomaly anomaly) {
         Optional<Input> input = anomaly.input()
                 .filter(any -> anomaly.ruling().anomalyClass() != AnomalyClass.UNDECIDED)
-                .filter(one -> anomaly.kind() != AnomalyKind.LOST_RESULT || !comparison.isDeadLetter(one));
+                .filter(one -> anomaly.kind() == AnomalyKind.DUPLICATE_RESULT || !comparison.isDeadLetter(one));
         Optional<Cause> cause = input.flatMap(one -> cause(anomaly, one));
         String text = cause.map(Cause::text).orElse(anomaly.description())
                 + input.filter(one -> cause.isPresent() && !lastStage(one).equals(one))

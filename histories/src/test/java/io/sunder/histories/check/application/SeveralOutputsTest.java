@@ -165,6 +165,27 @@ class SeveralOutputsTest {
     }
 
     @Test
+    void aDeadLetterThatAFaultHasCausedIsAViolationAlsoBesideItsResult() throws IOException {
+        send(ACKNOWLEDGED, ACKNOWLEDGED);
+        events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2)));
+        events.addAll(Results.chunks(ResultSet.FAULT_FREE_DEAD_LETTERS, 0, stored()));
+
+        Verdict verdict = check(stored(1, 2), stored(1, 2));
+
+        assertThat(violations(verdict)).containsExactly("unexpected-result 1");
+        assertThat(verdict.reasons().get(0)).contains("also a dead letter only because of a fault");
+    }
+
+    @Test
+    void aFaultFreeRunThatRejectsOtherInputsExcusesNothing() throws IOException {
+        send(ACKNOWLEDGED, ACKNOWLEDGED);
+        events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2)));
+        events.addAll(Results.chunks(ResultSet.FAULT_FREE_DEAD_LETTERS, 0, stored(1, 2)));
+
+        assertThat(check(stored(1), stored(1, 2)).outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
     void deadLettersWithoutAComparisonOrALimitAreUnknown() throws IOException {
         send(ACKNOWLEDGED, ACKNOWLEDGED);
         events.addAll(Results.chunks(ResultSet.DEAD_LETTERS, 0, stored(2)));

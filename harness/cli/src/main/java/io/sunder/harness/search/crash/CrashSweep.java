@@ -90,7 +90,7 @@ public final class CrashSweep {
                 point -> point.inSchedule()
                         && point.millis() > CrashTrials.LEAD.toMillis()
                         && point.millis() < lastMillis,
-                schedule::phaseOf,
+                schedule::situationOf,
                 instance -> application.instances().get(instance - 1));
         this.trials = new CrashTrials(
                 run,
@@ -106,6 +106,11 @@ public final class CrashSweep {
                 .application()
                 .orElseThrow(() -> new UsageException("crash points need the workload 'application', but "
                         + scenario.name() + " has another; 'sunder init --application' writes an example"));
+    }
+
+    /** Returns whether a run of a scenario with the sweep's faults must be repeated with longer slow sends. */
+    public static boolean needsLongerSlowSends(Scenario swept, RunDirectory run) {
+        return new SweepSchedule(swept).mayMissCommits(applicationOf(swept), pointsOf(run));
     }
 
     /** Returns the application's checksum. Another build may have effects for which the run has no points. */

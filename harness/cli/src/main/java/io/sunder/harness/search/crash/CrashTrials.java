@@ -10,6 +10,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.search.crash.SweepSchedule.Phase;
+import io.sunder.harness.search.crash.SweepSchedule.Situation;
 import io.sunder.harness.search.trial.SavedRun;
 import io.sunder.harness.search.trial.Trial;
 import io.sunder.harness.search.trial.TrialKey;
@@ -53,11 +54,12 @@ record CrashTrials(SavedRun run, PointSequence sequence, Path store, String buil
     private FaultSpec crash(CrashPoint point, SweepSchedule schedule) {
         Duration time = Duration.ofMillis(point.millis()).minus(LEAD);
         Optional<Occurrence> occurrence = Optional.of(sequence.occurrence(point));
-        Phase phase = schedule.phaseOf(point);
+        Situation situation = schedule.situationOf(point);
+        Phase phase = situation.phase();
         if (isExact()) {
             return crash(point, time, occurrence, Optional.empty());
         } else if (phase == Phase.SLOW_SENDS) {
-            return crash(point, schedule.earlyInSlowSends(), Optional.empty(), Optional.empty());
+            return crash(point, schedule.earlyIn(situation), Optional.empty(), Optional.empty());
         } else if (phase == Phase.STEADY && sequence.hasRegularPlace(point)) {
             return crash(point, time, Optional.empty(), Optional.of(point.place()));
         }

@@ -4,6 +4,7 @@ import io.sunder.harness.application.CrashPoint;
 import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.search.crash.SweepSchedule.Phase;
+import io.sunder.harness.search.crash.SweepSchedule.Situation;
 import io.sunder.workloads.application.Application.Program;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +43,7 @@ final class PointSequence {
 
     private final List<CrashPoint> recorded;
     private final List<CrashPoint> scheduled;
-    private final Function<CrashPoint, Phase> phases;
+    private final Function<CrashPoint, Situation> situations;
     private final IntFunction<Program> programs;
     private final Map<CrashPoint, Kind> kinds = new HashMap<>();
     private final Map<Kind, Integer> counts = new HashMap<>();
@@ -53,16 +54,16 @@ final class PointSequence {
      * Creates the sequence of the recorded points.
      *
      * @param canTry selects those at which a fault can be injected
-     * @param phases returns the situation of a point
+     * @param situations returns the situation of a point
      * @param programs returns the program of an instance's number
      */
     PointSequence(
             List<CrashPoint> recorded,
             Predicate<CrashPoint> canTry,
-            Function<CrashPoint, Phase> phases,
+            Function<CrashPoint, Situation> situations,
             IntFunction<Program> programs) {
         this.recorded = recorded;
-        this.phases = phases;
+        this.situations = situations;
         this.scheduled = recorded.stream().filter(canTry).toList();
         this.programs = programs;
         this.inputs = recorded.stream().mapToLong(CrashPoint::inputs).reduce(1, Math::max);
@@ -84,7 +85,7 @@ final class PointSequence {
         Map<Kind, Set<String>> regularPlaces = new HashMap<>();
         // In the other phases, the length of a row is that of a batch.
         scheduled.stream()
-                .filter(point -> phases.apply(point) == Phase.STEADY)
+                .filter(point -> situations.apply(point).phase() == Phase.STEADY)
                 .collect(Collectors.groupingBy(point -> Map.entry(kind(point), point.place()), Collectors.counting()))
                 .forEach((entry, count) -> {
                     if (count >= MIN_RECURRENCES && !entry.getValue().isEmpty()) {
@@ -157,7 +158,8 @@ final class PointSequence {
      */
     List<CrashPoint> choose(boolean exact) {
         List<CrashPoint> chosen = new ArrayList<>();
-        for (Phase phase : Phase.values()) {
+        for (Situation situation : scheduled.stream().map(situations).distinct().toList()) {
+            Phase phase = situation.phase();
             Set<Kind> triedKinds = chosen.stream().map(this::kind).collect(Collectors.toSet());
             Predicate<CrashPoint> newKind = point -> !triedKinds.contains(kind(point));
             Predicate<CrashPoint> adds = switch (phase) {
@@ -168,7 +170,7 @@ final class PointSequence {
                 case REST -> point -> exact && newKind.test(point);
             };
             List<CrashPoint> points = new ArrayList<>(scheduled.stream()
-                    .filter(point -> phases.apply(point) == phase)
+                    .filter(point -> situations.apply(point).equals(situation))
                     .toList());
             // The edges of a phase shift between real runs.
             Collections.rotate(points, -points.size() / (phase == Phase.BACKLOG ? 3 : 2));

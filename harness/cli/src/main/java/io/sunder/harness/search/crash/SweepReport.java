@@ -119,7 +119,7 @@ record SweepReport(
                 .flatMap(end -> place(end).map(place -> end.describe() + ": " + place).stream());
         return Stream.concat(
                 places,
-                switch (schedule.phaseOf(window.first())) {
+                switch (schedule.situationOf(window.first()).phase()) {
                     case BACKLOG -> Stream.of("while the application works off a backlog");
                     case SLOW_SENDS -> Stream.of("while its sends are slow");
                     case STEADY, REST -> Stream.empty();
@@ -168,8 +168,12 @@ record SweepReport(
         if (schedule.isAdded() && !schedule.wasFedBy(recorded)) {
             lines.add("the input ended before the backlog or the slow sends; give it more records, or lower 'rate'");
         }
+        if (!SweepSchedule.commits(recorded).isEmpty() && schedule.mayMissCommits(application, recorded)) {
+            lines.add(
+                    "offsets are committed too rarely to try a commit while sends are slow; commit at least every 30 s");
+        }
         if (recorded.size() == CrashPointLog.LIMIT
-                && schedule.phaseOf(recorded.get(recorded.size() - 1)) != SweepSchedule.Phase.REST) {
+                && schedule.situationOf(recorded.get(recorded.size() - 1)).phase() != SweepSchedule.Phase.REST) {
             lines.add("only the first " + CrashPointLog.LIMIT + " points were recorded; lower 'rate' or 'time-limit'");
         }
         return List.copyOf(lines);
@@ -186,7 +190,10 @@ record SweepReport(
                 exact
                         ? "sockets, and files in SUNDER_DATA; not native or mapped writes, or a power loss"
                         : "requests to Kafka and to services, which differ only in their order; not files");
-        if (sequence.all().stream().noneMatch(point -> point.effect().text().endsWith("OffsetCommit"))) {
+        if (results.size() < sequence.all().size()) {
+            lines.add("each step for one or a few inputs; --all also finds a bug that needs a certain input");
+        }
+        if (SweepSchedule.commits(sequence.all()).isEmpty()) {
             lines.add("no commit of offsets, because the run had none");
         }
         return lines;

@@ -7,6 +7,7 @@ import io.sunder.harness.application.CrashPointLog.Occurrence;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.cluster.ProgramEffect.Kind;
 import io.sunder.harness.search.crash.SweepSchedule.Phase;
+import io.sunder.harness.search.crash.SweepSchedule.Situation;
 import io.sunder.harness.search.crash.WindowSearch.Window;
 import io.sunder.workloads.application.Application.Launch;
 import io.sunder.workloads.application.Application.Program;
@@ -70,7 +71,10 @@ class PointSequenceTest {
 
     private PointSequence sequence() {
         return new PointSequence(
-                points, point -> true, phases::get, instance -> new Program("program-" + instance, LAUNCH, 1));
+                points,
+                point -> true,
+                point -> new Situation(phases.get(point), 0),
+                instance -> new Program("program-" + instance, LAUNCH, 1));
     }
 
     private List<CrashPoint> chosen(boolean exact) {

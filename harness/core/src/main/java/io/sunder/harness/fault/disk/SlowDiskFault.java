@@ -2,6 +2,8 @@ package io.sunder.harness.fault.disk;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.harness.cluster.SimulatedScheduler;
+import io.sunder.harness.cluster.SimulatedScheduler.Interference;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.Fault;
@@ -9,8 +11,8 @@ import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.NameSyntax;
-import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.node.ThreadInjection;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.YamlMapping;
@@ -24,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Delays the writes and the fsyncs of nodes until the heal. The witness counts the delayed operations.
+ * Delays the writes and the fsyncs of nodes or instances until the heal. The witness counts the delayed operations.
  *
  * @param write the time that each write takes
  * @param fsync the time that each fsync takes
@@ -32,10 +34,13 @@ import java.util.random.RandomGenerator;
 public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) implements Fault {
     public static final FaultKind KIND = FaultKind.of(
                     "slow-disk",
-                    "makes each write and each fsync of nodes take a time: nodes, write, fsync",
+                    "makes each write and each fsync of nodes or instances take a time: nodes, write, fsync",
                     "{nodes: leader(orders-0), write: 20ms, fsync: 1s}",
                     MappingSyntax.withShorthand(
-                            key("nodes", NameSyntax.NODES, "The nodes whose disks are slow.")
+                            key(
+                                            "nodes",
+                                            NameSyntax.NODES_OR_INSTANCES,
+                                            "The nodes whose disks are slow, or the instances whose SUNDER_DATA is.")
                                     .required()
                                     .withSynonyms("node"),
                             key("write", ScalarSyntax.DURATION, "The time that each write takes.")
@@ -47,7 +52,9 @@ public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) impl
 
     private static Fault read(Entries entries, ClusterNames names) {
         SlowDiskFault fault = new SlowDiskFault(
-                names.nodes(entries.required("nodes")), entries.duration("write"), entries.duration("fsync"));
+                names.nodesOrInstances(entries.required("nodes")),
+                entries.duration("write"),
+                entries.duration("fsync"));
         if (fault.write.isZero() && fault.fsync.isZero()) {
             throw entries.owner().error("'write' or 'fsync' must be longer than 0s");
         }
@@ -71,11 +78,24 @@ public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) impl
 
     @Override
     public Declaration declaration() {
-        return Declaration.confined(PossibleEffects.of(Effect.SLOWDOWN));
+        return ThreadInjection.declaration(nodes);
     }
 
     @Override
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
+        if (nodes.isInstance()) {
+            return Optional.of(new ThreadInjection(context, nodes) {
+                @Override
+                protected Interference interfere(SimulatedScheduler scheduler) {
+                    return scheduler.slowFiles(write, fsync);
+                }
+
+                @Override
+                protected String describe(long count) {
+                    return "waited for " + count + " writes and fsyncs";
+                }
+            });
+        }
         return Optional.of(new DiskInjection(context, nodes, List.of(Effect.SLOWDOWN)) {
             @Override
             DiskFault newFault() {

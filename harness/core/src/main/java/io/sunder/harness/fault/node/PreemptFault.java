@@ -113,7 +113,7 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
     public Optional<Injection> inject(FaultContext context, RandomGenerator random) {
         return Optional.of(new ThreadInjection(context, nodes) {
             @Override
-            Interference interfere(SimulatedScheduler scheduler) {
+            protected Interference interfere(SimulatedScheduler scheduler) {
                 Preemption.Intensity intensity = new Preemption.Intensity(percent / 100.0, maxHold);
                 return threads.equals(ALL) && classes.equals(ALL)
                         ? scheduler.preempt(intensity)
@@ -124,7 +124,7 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
             }
 
             @Override
-            String describe(long count) {
+            protected String describe(long count) {
                 return "was preempted " + count + " times";
             }
         });

@@ -99,13 +99,13 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
             }
 
             @Override
-            Interference interfere(SimulatedScheduler scheduler) {
+            protected Interference interfere(SimulatedScheduler scheduler) {
                 return scheduler.stall(
                         name -> FilenameUtils.wildcardMatch(name, threads), count.orElse(Integer.MAX_VALUE), random);
             }
 
             @Override
-            String describe(long delayed) {
+            protected String describe(long delayed) {
                 return "had work for " + delayed + " of its stalled threads";
             }
         });

@@ -19,20 +19,21 @@ import java.util.Optional;
  * Interferes with the threads of simulated nodes or instances until the heal. The witness is the threads that had to
  * wait.
  */
-abstract class ThreadInjection extends NodeInjection {
+public abstract class ThreadInjection extends NodeInjection {
     private static final int MAX_LISTED_THREADS = 4;
 
     private final List<Instance> instances;
     private final Map<String, Interference> interferences = new LinkedHashMap<>();
 
-    ThreadInjection(FaultContext context, Selector selected) {
+    protected ThreadInjection(FaultContext context, Selector selected) {
         super(context, selected.isInstance() ? Selector.of(List.of()) : selected, List.of(Effect.SLOWDOWN));
         this.instances = selected.isInstance()
                 ? selected.ids().stream().map(context::instance).toList()
                 : List.of();
     }
 
-    static Declaration declaration(Selector selected) {
+    /** Returns the declaration of a fault on some nodes or instances. */
+    public static Declaration declaration(Selector selected) {
         return Declaration.confined(
                 selected.isInstance()
                         ? PossibleEffects.of().with(PossibleEffects.Trait.ON_INSTANCES)
@@ -53,10 +54,10 @@ abstract class ThreadInjection extends NodeInjection {
     }
 
     /** Starts the interference with one node or instance. */
-    abstract Interference interfere(SimulatedScheduler scheduler);
+    protected abstract Interference interfere(SimulatedScheduler scheduler);
 
     /** Completes the sentence "a node ...", given {@link Interference#count}. */
-    abstract String describe(long count);
+    protected abstract String describe(long count);
 
     @Override
     public void start() {

@@ -3,6 +3,7 @@ package io.sunder.harness.runtime.simulation;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.simulator.application.JavaCommand;
+import io.sunder.simulator.disk.DiskFault.Operation;
 import io.sunder.simulator.hooks.MountedFiles;
 import io.sunder.simulator.hooks.MountedFiles.OpenFile;
 import io.sunder.simulator.kernel.SimulatedProcess;
@@ -37,6 +38,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
     private final JavaCommand java;
     private final Map<String, String> variables;
     private final RunningProgram.EffectObserver observer;
+    private final ThreadScheduler scheduler;
 
     /** The effect on a file that each thread has begun. */
     private final Map<Long, ProgramEffect> begun = new HashMap<>();
@@ -45,11 +47,13 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
             SimulatedProcess process,
             JavaCommand java,
             Map<String, String> variables,
-            RunningProgram.EffectObserver observer) {
+            RunningProgram.EffectObserver observer,
+            ThreadScheduler scheduler) {
         this.process = process;
         this.java = java;
         this.variables = variables;
         this.observer = observer;
+        this.scheduler = scheduler;
     }
 
     /** An address is inside if something has listened on it, or if it has the port of one of the programs. */
@@ -162,7 +166,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
         return classes.matcher(frame.getClassName()).matches();
     }
 
-    /** A crash loses no write, so a sync has no effect. Writes to mapped memory are not seen. */
+    /** A crash loses no write, so a sync is not an effect. Writes to mapped memory are not seen. */
     private final class DataFile implements OpenFile {
         private final String effect;
 
@@ -172,6 +176,7 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
 
         @Override
         public void write(long position, long length) {
+            scheduler.beforeFileAccess(Operation.WRITE);
             begin(effect, Long.hashCode(length));
         }
 
@@ -184,7 +189,9 @@ final class ProgramEffects implements SocketObserver, MountedFiles {
         public void map(long position, long length) {}
 
         @Override
-        public void sync() {}
+        public void sync() {
+            scheduler.beforeFileAccess(Operation.FSYNC);
+        }
 
         @Override
         public void sync(MappedByteBuffer mapping) {}

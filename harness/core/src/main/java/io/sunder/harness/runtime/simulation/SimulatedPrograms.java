@@ -44,7 +44,8 @@ final class SimulatedPrograms implements RunningProgram.Host {
             JavaCommand java = JavaCommand.parse(command, directory, environment);
             SimulatedProcess process =
                     JavaProcess.start(name, java, environment, SimulatedNode.append(log), WorkerLoop.RUN_DIRECTORY);
-            ProgramEffects effects = new ProgramEffects(process, java, variables, Objects.requireNonNull(observer));
+            ProgramEffects effects =
+                    new ProgramEffects(process, java, variables, Objects.requireNonNull(observer), schedulerOf(name));
             process.observeSockets(effects);
             process.mount(effects);
             schedulerOf(name).host(process);

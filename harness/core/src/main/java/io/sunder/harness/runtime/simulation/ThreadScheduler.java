@@ -2,6 +2,7 @@ package io.sunder.harness.runtime.simulation;
 
 import io.sunder.harness.cluster.SimulatedScheduler;
 import io.sunder.harness.cluster.SimulatedScheduler.Interference;
+import io.sunder.simulator.disk.DiskFault.Operation;
 import io.sunder.simulator.kernel.Preemption;
 import io.sunder.simulator.kernel.Preemption.Intensity;
 import io.sunder.simulator.kernel.PreemptionFocus;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -41,6 +43,7 @@ final class ThreadScheduler implements SimulatedScheduler {
     private final List<RaisedPreemption> preemptions = new ArrayList<>();
 
     private final List<ThreadStall> stalls = new ArrayList<>();
+    private final List<SlowFiles> slowFiles = new ArrayList<>();
     private Optional<SimulatedProcess> process = Optional.empty();
 
     /** Takes over a new process. */
@@ -126,6 +129,53 @@ final class ThreadScheduler implements SimulatedScheduler {
         stalls.add(stall);
         chosen.forEach(SimulatedThread::stall);
         return stall;
+    }
+
+    @Override
+    public Interference slowFiles(Duration write, Duration fsync) {
+        SlowFiles slow = new SlowFiles(Map.of(Operation.WRITE, write, Operation.FSYNC, fsync));
+        slowFiles.add(slow);
+        return slow;
+    }
+
+    /** Delays the current thread, which is about to access a file of an instance. */
+    void beforeFileAccess(Operation operation) {
+        List.copyOf(slowFiles).forEach(slow -> slow.delay(operation));
+    }
+
+    private final class SlowFiles implements Interference {
+        private final Map<Operation, Duration> latencies;
+        private final SortedSet<String> delayed = new TreeSet<>();
+        private long delays;
+
+        SlowFiles(Map<Operation, Duration> latencies) {
+            this.latencies = latencies;
+        }
+
+        void delay(Operation operation) {
+            Duration latency = latencies.getOrDefault(operation, Duration.ZERO);
+            SimulatedThread thread = SimulatedThread.current();
+            if (!latency.isZero() && !thread.isolation().isActive()) {
+                delays++;
+                delayed.add(name(thread.thread()));
+                thread.delay(latency.toNanos());
+            }
+        }
+
+        @Override
+        public long count() {
+            return delays;
+        }
+
+        @Override
+        public List<String> threads() {
+            return List.copyOf(delayed);
+        }
+
+        @Override
+        public void end() {
+            slowFiles.remove(this);
+        }
     }
 
     private final class RaisedPreemption implements Interference {
