@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -184,15 +183,28 @@ public final class SimulatedDisk implements MountedFiles {
             for (Map.Entry<String, FileState> entry : states.entrySet()) {
                 String path = entry.getKey();
                 if (selected.test(path)) {
-                    try (RandomAccessFile file =
-                            new RandomAccessFile(root.resolve(path).toFile(), "rw")) {
-                        RandomGenerator random = simulation.streams().next("power loss of " + name + " " + path);
-                        FileDamage.inflict(path, entry.getValue(), file, random).ifPresent(losses::add);
-                    }
+                    losePower(path, entry.getValue()).ifPresent(losses::add);
                 }
             }
             return losses;
         });
+    }
+
+    /** A power loss does not spare read-only files, such as Kafka's snapshots of the metadata. */
+    private Optional<FileDamage> losePower(String path, FileState state) throws IOException {
+        File file = root.resolve(path).toFile();
+        boolean readOnly = !file.canWrite();
+        if (readOnly) {
+            file.setWritable(true);
+        }
+        try (RandomAccessFile bytes = new RandomAccessFile(file, "rw")) {
+            return FileDamage.inflict(
+                    path, state, bytes, simulation.streams().next("power loss of " + name + " " + path));
+        } finally {
+            if (readOnly) {
+                file.setWritable(false);
+            }
+        }
     }
 
     private SortedMap<String, FileState> states() throws IOException {

@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -207,6 +208,18 @@ class SimulatedDiskTest {
             }
         };
         assertLosesExactly(root, writer, new byte[0], filled(2_000, 2));
+    }
+
+    /** Root can write to any file, so only another user sees this fail. */
+    @InSimulation(seeds = 1)
+    void aPowerLossAlsoReachesAReadOnlyFile(@TempDir Path root) throws Exception {
+        SimulatedDisk disk = mount(root);
+        Path file = Files.write(root.resolve("snapshot"), filled(2_000, 1));
+        assertThat(file.toFile().setReadOnly()).isTrue();
+
+        losePower(disk);
+
+        assertThat(Files.getPosixFilePermissions(file)).doesNotContain(PosixFilePermission.OWNER_WRITE);
     }
 
     @InSimulation(seeds = 1)
