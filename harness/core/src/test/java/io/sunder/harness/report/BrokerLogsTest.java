@@ -10,17 +10,21 @@ import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +93,38 @@ class BrokerLogsTest {
         return read(files).removals().stream()
                 .map(removal -> removal.describe() + "; " + removal.describeCircumstances())
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"11:00:09,500+02", "18:00:09,500 +0900", "09:00:09.500Z"})
+    void aTimestampMayHaveItsZoneInAnyCommonForm(String time) throws IOException {
+        assertThat(removals(DEPOSED.replace("11:00:09,500", time), ELECTED)).isEqualTo(removals(DEPOSED, ELECTED));
+    }
+
+    @Test
+    void aLineAfterTheZerosOfAPowerLossCounts() throws IOException {
+        String stamp = "[2025-10-16 11:00:09,500]";
+
+        assertThat(removals(DEPOSED.replace(stamp, "\0".repeat(4096) + stamp), ELECTED))
+                .hasSize(1);
+    }
+
+    @Test
+    void whatCannotBeReadIsNoted() throws IOException {
+        Path cutLine = file("a.log", DEPOSED + "{\"timeMillis\":1760605210000,\"message\":\"Trunc");
+        Path absurdTime = file("b.log", DEPOSED + "{\"timeMillis\":1e300,\"message\":\"Shrinking ISR\"}\n");
+        ByteArrayOutputStream zipped = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(zipped)) {
+            out.write(DEPOSED.repeat(1_000).getBytes(StandardCharsets.UTF_8));
+        }
+        Path cutStream =
+                Files.write(folder.resolve("c.log.gz"), Arrays.copyOf(zipped.toByteArray(), zipped.size() - 20));
+
+        assertThat(read(cutLine, absurdTime, cutStream).notes())
+                .satisfiesExactly(
+                        note -> assertThat(note).endsWith("a.log has JSON lines that cannot be read"),
+                        note -> assertThat(note).endsWith("b.log has JSON lines that cannot be read"),
+                        note -> assertThat(note).contains("c.log.gz is incomplete"));
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -67,6 +68,7 @@ public final class BrokerLogs {
     private final Map<String, Set<LoggedChange>> changes = new HashMap<>();
     private final LoggedLeaders leaders = new LoggedLeaders();
     private final List<String> skippedFiles = new ArrayList<>();
+    private final Set<String> damage = new LinkedHashSet<>();
     private long parsedChanges;
 
     private BrokerLogs(Optional<Instant> start, ZoneId zone) {
@@ -85,7 +87,7 @@ public final class BrokerLogs {
     public static BrokerLogs read(List<HistorySource> files, Optional<Instant> historyStart, ZoneId zone) {
         BrokerLogs logs = new BrokerLogs(
                 historyStart.or(() -> files.stream()
-                        .flatMap(file -> scan(file, zone, Stream::findFirst).stream())
+                        .flatMap(file -> scan(file, zone, ignored -> {}, Stream::findFirst).stream())
                         .map(TimedLine::time)
                         .min(Comparator.naturalOrder())),
                 zone);
@@ -104,7 +106,7 @@ public final class BrokerLogs {
 
     /** Returns whether a file is a log and not a history: it is empty, or one of its first lines has a timestamp. */
     public static boolean isLog(HistorySource file) {
-        try (BufferedReader in = open(file)) {
+        try (BufferedReader in = reader(file.content())) {
             List<String> first = in.lines().limit(DETECTION_LINES).toList();
             return first.isEmpty()
                     || first.stream()
@@ -115,13 +117,26 @@ public final class BrokerLogs {
         }
     }
 
-    private static BufferedReader open(HistorySource file) throws IOException {
-        return new BufferedReader(new InputStreamReader(file.content().bytes(), StandardCharsets.UTF_8));
+    private static BufferedReader reader(HistorySource.Content content) {
+        return new BufferedReader(new InputStreamReader(content.bytes(), StandardCharsets.UTF_8));
     }
 
-    private static <T> T scan(HistorySource file, ZoneId zone, Function<Stream<TimedLine>, T> action) {
-        try (BufferedReader in = open(file)) {
-            return action.apply(in.lines().flatMap(line -> TimedLine.parse(line, zone).stream()));
+    /** {@code damage} gets a clause for each reason why a part of the file was not read. */
+    private static <T> T scan(
+            HistorySource file, ZoneId zone, Consumer<String> damage, Function<Stream<TimedLine>, T> action) {
+        try {
+            HistorySource.Content content = file.content();
+            try (BufferedReader in = reader(content)) {
+                T result = action.apply(in.lines().flatMap(line -> {
+                    Optional<TimedLine> parsed = TimedLine.parse(line, zone);
+                    if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
+                        damage.accept(file.where() + " has JSON lines that cannot be read");
+                    }
+                    return parsed.stream();
+                }));
+                content.truncation().get().ifPresent(why -> damage.accept(file.where() + " is incomplete: " + why));
+                return result;
+            }
         } catch (IOException e) {
             throw file.unreadable(0, e);
         } catch (UncheckedIOException e) {
@@ -133,10 +148,11 @@ public final class BrokerLogs {
         Optional<Integer> node = scan(
                         file,
                         zone,
+                        ignored -> {},
                         all -> all.flatMap(line -> node(NODE_IN_LINE, line.text()).stream())
                                 .findFirst())
                 .or(() -> node(NODE_IN_PATH, file.where()));
-        if (!scan(file, zone, all -> add(all, node.orElse(-1)))) {
+        if (!scan(file, zone, damage::add, all -> add(all, node.orElse(-1)))) {
             skippedFiles.add(file.where());
         } else if (node.isEmpty()) {
             throw file.error(0, "does not name its broker; give the file a name such as broker-2.log");
@@ -212,10 +228,11 @@ public final class BrokerLogs {
                 + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
     }
 
-    /** Returns a clause for each file that has no known line, such as a rotated file of a quiet hour. */
+    /** Returns a clause for each file that is damaged, or has no known line, such as a rotated file of a quiet hour. */
     public List<String> notes() {
-        return skippedFiles.stream()
-                .map(file -> file + " has no election, ISR change or truncation")
+        return Stream.concat(
+                        damage.stream(),
+                        skippedFiles.stream().map(file -> file + " has no election, ISR change or truncation"))
                 .toList();
     }
 

@@ -22,7 +22,7 @@ record TimedLine(Instant time, String text) {
     /** Kafka's own layout is {@code [2025-10-16 09:30:00,123] }; others differ in brackets, precision and zone. */
     private static final Pattern TIMESTAMP =
             Pattern.compile("^.{0,100}?(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)"
-                    + "(?:[.,](\\d{1,9}))?(Z|[+-]\\d\\d:?\\d\\d)?]? ");
+                    + "(?:[.,](\\d{1,9}))?(?:(Z|[+-]\\d\\d(?::?\\d\\d)?)| ([+-]\\d\\d:?\\d\\d))?]? ");
 
     /** A JSON object, after what Compose or kubectl put before each line. */
     private static final Pattern JSON = Pattern.compile("[^{]{0,200}(\\{\\s*\".*\\})\\s*");
@@ -30,15 +30,24 @@ record TimedLine(Instant time, String text) {
     /** A greater number of seconds would be beyond the year 5000, so it is a number of milliseconds. */
     private static final double MAX_EPOCH_SECONDS = 1e11;
 
+    private static final Instant MAX_TIME = Instant.parse("9999-12-31T00:00:00Z");
+
     /** Returns the line, unless it has no valid timestamp. A timestamp without a zone is in {@code zone}. */
-    static Optional<TimedLine> parse(String line, ZoneId zone) {
+    static Optional<TimedLine> parse(String written, ZoneId zone) {
+        // After a power loss, the next line can follow a block of zeros.
+        String line = written.substring(written.lastIndexOf('\0') + 1);
         try {
             Matcher json = JSON.matcher(line);
             Optional<TimedLine> structured = json.matches() ? ofJson(json.group(1), zone) : Optional.empty();
             return structured.isPresent() || line.startsWith("{") ? structured : ofText(line, zone);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException | ArithmeticException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether a line that cannot be parsed is damaged. In a text layout, it may continue the line before it. */
+    static boolean isDamaged(String unparsed) {
+        return unparsed.startsWith("{\"");
     }
 
     private static Optional<TimedLine> ofText(String line, ZoneId zone) {
@@ -48,7 +57,8 @@ record TimedLine(Instant time, String text) {
         }
         LocalDateTime local = LocalDateTime.parse(
                 stamp.group(1) + "T" + stamp.group(2) + (stamp.group(3) == null ? "" : "." + stamp.group(3)));
-        ZoneId own = stamp.group(4) == null ? zone : ZoneOffset.of(stamp.group(4));
+        String offset = stamp.group(4) != null ? stamp.group(4) : stamp.group(5);
+        ZoneId own = offset == null ? zone : ZoneOffset.of(offset);
         return Optional.of(new TimedLine(local.atZone(own).toInstant(), line.substring(stamp.end())));
     }
 
@@ -67,7 +77,9 @@ record TimedLine(Instant time, String text) {
         }
         String level = string(entry, "level", "log.level", "severity").orElse("INFO");
         return string(entry, "message", "short_message", "msg")
-                .flatMap(message -> time(entry, zone).map(time -> new TimedLine(time, level + " " + message)));
+                .flatMap(message -> time(entry, zone)
+                        .filter(time -> time.isAfter(Instant.EPOCH) && time.isBefore(MAX_TIME))
+                        .map(time -> new TimedLine(time, level + " " + message)));
     }
 
     private static Optional<Instant> time(JsonNode entry, ZoneId zone) {
