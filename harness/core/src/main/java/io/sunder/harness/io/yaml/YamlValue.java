@@ -89,7 +89,9 @@ public final class YamlValue {
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
             int column = e.getProblemMark().map(mark -> mark.getColumn() + 1).orElse(0);
-            throw new ScenarioException(source, line, column, "not YAML: " + e.getProblem());
+            // What looks like an alias may be a password that begins with an asterisk.
+            String problem = String.valueOf(e.getProblem()).replaceFirst("(undefined alias) .*", "$1");
+            throw new ScenarioException(source, line, column, "not YAML: " + problem);
         } catch (YamlEngineException e) {
             throw new ScenarioException(source, "not YAML: " + e.getMessage());
         }

@@ -43,6 +43,8 @@ final class SettingFilter {
                     "settings on which the checks depend",
                     "auto\\.offset\\.reset|(allow\\.)?auto\\.create\\.topics.*"));
 
+    private static final int MAX_NAME_LENGTH = 200;
+
     private SettingFilter() {}
 
     /** Returns the settings to test, and notes the others. Throws a ScenarioException if one has no usable value. */
@@ -50,13 +52,17 @@ final class SettingFilter {
             Map<String, DeclaredSetting> settings, KafkaDefinitions known, Notes notes) {
         Map<String, DeclaredSetting> tested = new LinkedHashMap<>();
         settings.forEach((name, setting) -> whyIgnored(name, setting, known)
-                .ifPresentOrElse(reason -> notes.ignored(printable(name), reason), () -> tested.put(name, setting)));
+                .ifPresentOrElse(
+                        reason -> notes.ignored(printable(name, setting), reason), () -> tested.put(name, setting)));
         return tested;
     }
 
-    /** A line that continues a certificate or a password is read as a name. */
-    private static String printable(String name) {
-        return name.matches("[a-z0-9_-]+(\\.[A-Za-z0-9_-]+)+|[a-z]{1,12}") ? name : "a malformed name";
+    /** A line that continues a certificate or a password is read as a name, usually without a value. */
+    private static String printable(String name, DeclaredSetting setting) {
+        boolean isName = name.length() <= MAX_NAME_LENGTH
+                && name.matches("[a-z0-9_-]+(\\.[A-Za-z0-9_-]+)+|[a-z]{1,12}")
+                && !setting.value().isEmpty();
+        return isName ? name : "a malformed or empty setting";
     }
 
     private static Optional<String> whyIgnored(String name, DeclaredSetting setting, KafkaDefinitions known) {
