@@ -60,6 +60,13 @@ final class WindowSearch {
                         own.subList(first.index, last.index + 1), consequence, first.observed && last.observed));
             }
         }
+        // Frameworks reach one effect from several call sites.
+        Set<List<String>> described = new HashSet<>();
+        windows.removeIf(window -> !described.add(List.of(
+                sequence.site(window.first()).program(),
+                window.first().describe(),
+                window.last().describe(),
+                window.consequence)));
         return windows;
     }
 
