@@ -119,7 +119,7 @@ public final class TerminalVerdict {
         summary.add(Rank.ESSENTIAL, "clients", coverage.headline());
         coverage.firstLoss()
                 .filter(loss -> !verdict.reasons().contains(loss))
-                .ifPresent(loss -> summary.add(Rank.ESSENTIAL, "clients", loss));
+                .ifPresent(loss -> summary.addInFull("clients", loss));
         summary.addAll(Rank.IMPORTANT, "unchecked", coverage.limits(), MAX_UNCHECKED);
     }
 

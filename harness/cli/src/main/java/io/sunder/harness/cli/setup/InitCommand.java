@@ -120,6 +120,12 @@ public final class InitCommand implements Runnable {
             description = "Take the cluster, topics and clients from these files, as 'sunder assess' reads them.")
     private List<Path> configuration = new ArrayList<>();
 
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
+            description = "With --from, the release, such as kafka:4.1.1, instead of the one in the files.")
+    private Optional<String> target = Optional.empty();
+
     @Option(names = "--application", description = "Write a scenario that tests your own Kafka application.")
     private boolean application;
 
@@ -127,6 +133,9 @@ public final class InitCommand implements Runnable {
     public void run() {
         if (application && !configuration.isEmpty()) {
             throw new UsageException("--application cannot be combined with --from");
+        }
+        if (target.isPresent() && configuration.isEmpty()) {
+            throw new UsageException("--target needs --from; otherwise, edit 'target' in the new file");
         }
         if (!file.toString().matches(".*\\.ya?ml")) {
             throw new UsageException("the name of a file that ends in .yaml was expected, not '" + file + "'");
@@ -151,7 +160,7 @@ public final class InitCommand implements Runnable {
     }
 
     private String imported() {
-        Configuration read = ConfigurationFiles.read(configuration, Optional.empty());
+        Configuration read = ConfigurationFiles.read(configuration, target);
         StringBuilder text = new StringBuilder();
         read.notes().forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
         text.append("# Add the faults to test; 'sunder list faults' shows all kinds.\n");

@@ -97,7 +97,12 @@ final class FindingShrinker {
         if (settings.runtime().replaysExactly()) {
             return shrunk.rate().hits() == 0
                     ? "not reproduced in simulation"
-                    : "shrunk to " + size + "; reproduced with --runtime simulation and seed " + smallest.seed();
+                    : (smallest.faults().size() == original.faults().size()
+                                            && smallest.partitions().size()
+                                                    == original.partitions().size()
+                                    ? "no fault or partition could be removed"
+                                    : "shrunk to " + size)
+                            + "; reproduced with --runtime simulation and seed " + smallest.seed();
         }
         return "reproduced on a fresh cluster in " + shrunk.originalRate()
                 + (!smallest.equals(original) ? "; shrunk to " + size + ", reproduced in " + shrunk.rate() : "");

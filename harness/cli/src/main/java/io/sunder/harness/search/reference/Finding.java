@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 record Finding(ComparedCause cause, Map<AnomalyKind, Long> sizes) {
 
     Finding {
-        if (sizes.isEmpty()) {
-            throw new IllegalArgumentException("a finding has no anomaly");
+        if (sizes.isEmpty() || sizes.values().stream().anyMatch(size -> size < 0)) {
+            throw new IllegalArgumentException("a finding needs an anomaly, and no negative size: " + sizes);
         }
         Map<AnomalyKind, Long> sorted =
                 new TreeMap<>(Comparator.comparing(AnomalyKind::isInvariant).thenComparing(Comparator.naturalOrder()));

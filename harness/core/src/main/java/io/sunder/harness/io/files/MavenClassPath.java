@@ -110,7 +110,7 @@ public final class MavenClassPath {
                     .toList();
             return fetch(maven, sources);
         } catch (ClusterException e) {
-            progress.step("the sources of kafka:" + version + " cannot be fetched");
+            progress.step("the sources of kafka:" + version + " are not available; continuing without them");
             return List.of();
         }
     }
