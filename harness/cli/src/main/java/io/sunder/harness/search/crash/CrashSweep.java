@@ -193,6 +193,13 @@ public final class CrashSweep {
         }
 
         @Override
+        public boolean isUndecided(CrashPoint point) {
+            return Optional.ofNullable(results.get(point))
+                    .filter(SweepReport::isUndecided)
+                    .isPresent();
+        }
+
+        @Override
         public String consequence(CrashPoint point) throws InterruptedException {
             if (!wasTried(point) && !runner.isStopped()) {
                 tryAll(List.of(point));

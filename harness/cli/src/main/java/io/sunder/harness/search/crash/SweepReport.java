@@ -49,6 +49,10 @@ record SweepReport(
         };
     }
 
+    static boolean isUndecided(TrialResult result) {
+        return result.status() != Status.VALID && result.status() != Status.INVALID;
+    }
+
     String row(CrashPoint point, TrialResult result) {
         String program =
                 application.programs().size() > 1 ? sequence.site(point).program() + ": " : "";
@@ -138,7 +142,7 @@ record SweepReport(
     private List<String> undecided() {
         List<String> lines = new ArrayList<>(untried());
         results.forEach((point, result) -> {
-            if (result.status() != Status.VALID && result.status() != Status.INVALID) {
+            if (isUndecided(result)) {
                 lines.add("point " + point.number() + ", " + point.describe() + ", is undecided: " + result.message());
             }
         });

@@ -17,6 +17,9 @@ final class WindowSearch {
 
         boolean wasTried(CrashPoint point);
 
+        /** Returns whether a point was tried, and is neither safe nor unsafe. */
+        boolean isUndecided(CrashPoint point);
+
         /** Returns what a crash at a point does, or an empty text unless it is unsafe. It is tried if necessary. */
         String consequence(CrashPoint point) throws InterruptedException;
     }
@@ -24,7 +27,7 @@ final class WindowSearch {
     /**
      * Successive points of one instance, of which the first and the last were tried, and have the same consequence.
      *
-     * @param bounded whether the points just before and after them were tried too, and have another
+     * @param bounded whether the points just before and after them were tried too, and are known to have another
      */
     record Window(List<CrashPoint> points, String consequence, boolean bounded) {
 
@@ -84,7 +87,7 @@ final class WindowSearch {
             boolean isNewKind = unsafe.add(sequence.kind(point));
             if (isNewKind || crashes.wasTried(point) || steps++ < MAX_STEPS) {
                 if (!crashes.consequence(point).equals(consequence)) {
-                    return new End(bisect(points, inside, next, consequence), true);
+                    return bisect(points, inside, next, consequence);
                 }
                 inside = next;
             }
@@ -92,11 +95,13 @@ final class WindowSearch {
         return new End(inside, false);
     }
 
-    /** Returns the index of a point with the consequence, whose neighbour towards {@code outside} lacks it. */
-    private int bisect(List<CrashPoint> points, int inside, int outside, String consequence)
+    /** Returns a point with the consequence, whose neighbour towards {@code outside} lacks it if that is known. */
+    private End bisect(List<CrashPoint> points, int inside, int outside, String consequence)
             throws InterruptedException {
-        if (Math.abs(inside - outside) == 1) {
-            return inside;
+        if (crashes.isUndecided(points.get(outside))) {
+            return new End(inside, false);
+        } else if (Math.abs(inside - outside) == 1) {
+            return new End(inside, true);
         }
         int middle = (inside + outside) / 2;
         return crashes.consequence(points.get(middle)).equals(consequence)

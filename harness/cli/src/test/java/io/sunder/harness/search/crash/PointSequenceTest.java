@@ -29,6 +29,7 @@ class PointSequenceTest {
     private final List<CrashPoint> points = new ArrayList<>();
     private final Map<CrashPoint, Phase> phases = new HashMap<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
+    private final Set<CrashPoint> undecided = new HashSet<>();
     private int inputs;
 
     /**
@@ -186,6 +187,11 @@ class PointSequenceTest {
                     }
 
                     @Override
+                    public boolean isUndecided(CrashPoint point) {
+                        return undecided.contains(point);
+                    }
+
+                    @Override
                     public String consequence(CrashPoint point) {
                         tried.add(point);
                         return unsafe.test(point) ? "loses results" : "";
@@ -240,5 +246,16 @@ class PointSequenceTest {
         add(Phase.STEADY, "1db 1db");
 
         assertThat(windows(point -> true)).singleElement().matches(window -> !window.bounded());
+    }
+
+    @Test
+    void anUndecidedNeighbourIsNotAnObservedEnd() throws InterruptedException {
+        add(Phase.STEADY, "1mark 1pay");
+        Predicate<CrashPoint> unsafe = point -> point.describe().equals("after mark");
+        assertThat(windows(unsafe)).extracting(Window::bounded).containsExactly(true);
+
+        points.stream().filter(point -> point.describe().equals("before pay")).forEach(undecided::add);
+
+        assertThat(windows(unsafe)).extracting(Window::bounded).containsExactly(false);
     }
 }
