@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sunder</groupId>
   <artifactId>sunder-parent</artifactId>
-  <version>1.0.0-rc1</version>
+  <version>1.0.0-rc2</version>
   <packaging>pom</packaging>
   <name>Sunder</name>
   <description>Fault-injection test harness for Kafka-like brokers</description>

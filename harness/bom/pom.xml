@@ -6,7 +6,7 @@
   <!-- No parent: a project that imports this BOM would also get the parent's versions of Kafka and Netty. -->
   <groupId>io.sunder</groupId>
   <artifactId>sunder-bom</artifactId>
-  <version>1.0.0-rc1</version>
+  <version>1.0.0-rc2</version>
   <packaging>pom</packaging>
   <name>Sunder :: BOM</name>
   <description>One version for all of Sunder's artifacts</description>
