@@ -45,7 +45,8 @@ public final class CrashPointLog {
     public record Target(int instance, String description, Optional<Occurrence> occurrence, Optional<String> place) {}
 
     /**
-     * Finds a point again in another run, in which the application has handled more or fewer inputs before the schedule.
+     * Finds a point again in another run, in which the application has handled more or fewer inputs before the
+     * schedule.
      *
      * @param nth counts the equal points from 1, beginning with the cycle in which the schedule starts
      * @param cycle how many equal points each input has. Since whole cycles are skipped, the same step is met

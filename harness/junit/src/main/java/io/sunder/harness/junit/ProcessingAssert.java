@@ -72,8 +72,8 @@ public final class ProcessingAssert {
     }
 
     /**
-     * Like {@link #reaches}, but also waits until the application's consumer groups have committed all that they read, and then
-     * requires that no input has more than one result.
+     * Like {@link #reaches}, but also waits until the application's consumer groups have committed all that they read,
+     * and then requires that no input has more than one result.
      */
     public void reachesExactlyOnce(String output) {
         compare(output, true);

@@ -45,7 +45,9 @@ record TimedLine(Instant time, String text) {
         }
     }
 
-    /** Returns whether a line that cannot be parsed is damaged. In a text layout, it may continue the line before it. */
+    /**
+     * Returns whether a line that cannot be parsed is damaged. In a text layout, it may continue the line before it.
+     */
     static boolean isDamaged(String unparsed) {
         return unparsed.startsWith("{\"");
     }
