@@ -75,6 +75,15 @@ class BrokerLogsTest {
         assertThat(logs.lines()).hasSize(7);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkNamesTheEncoding(String encoding) throws IOException {
+        Path marked = Files.write(folder.resolve("marked.log"), ("\uFEFF" + DEPOSED).getBytes(encoding));
+        assertThat(BrokerLogs.isLog(HistorySource.of(marked))).isTrue();
+        assertThat(read(marked).lines())
+                .isEqualTo(read(file("plain.log", DEPOSED)).lines());
+    }
+
     @Test
     void aFileWithoutAKnownLineIsNotedUnlessNoFileHasOne() throws IOException {
         Path known = file("a.log", DEPOSED);

@@ -10,6 +10,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * The server logs of a Kafka cluster that Sunder did not start. A report shows them, and no verdict depends on them.
@@ -117,8 +120,14 @@ public final class BrokerLogs {
         }
     }
 
-    private static BufferedReader reader(HistorySource.Content content) {
-        return new BufferedReader(new InputStreamReader(content.bytes(), StandardCharsets.UTF_8));
+    /** Reads UTF-8, or the UTF-16 with a byte order mark that Windows PowerShell writes for {@code >}. */
+    private static BufferedReader reader(HistorySource.Content content) throws IOException {
+        BOMInputStream bytes = BOMInputStream.builder()
+                .setInputStream(content.bytes())
+                .setByteOrderMarks(ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        Charset charset = bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8;
+        return new BufferedReader(new InputStreamReader(bytes, charset));
     }
 
     /** {@code damage} gets a clause for each reason why a part of the file was not read. */
