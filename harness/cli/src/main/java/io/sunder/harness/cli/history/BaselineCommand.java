@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -161,11 +162,11 @@ public final class BaselineCommand implements Runnable {
             }
             Provenance tested = examined.tested.orElseThrow(() ->
                     new UsageException("the history does not say which versions were tested; run the scenario again"));
-            List<ViolationGroup> fresh =
-                    selected.stream().filter(group -> !group.isKnown()).toList();
             selected.forEach(group -> group.ticket()
                     .ifPresent(known ->
                             System.out.println(Printable.line(group.describe() + " already matches " + known))));
+            List<ViolationGroup> fresh = ofOneTicket(
+                    selected.stream().filter(group -> !group.isKnown()).toList());
             List<BaselineEntry> entries = BaselineEntry.of(ticket, about, fresh, examined.scenario, tested);
             entries.forEach(this::checkBreadth);
             if (!entries.isEmpty() || !Files.exists(file)) {
@@ -174,6 +175,22 @@ public final class BaselineCommand implements Runnable {
             System.out.println(entries.isEmpty() ? "nothing was added to " + file : "added to " + file + ":");
             entries.forEach(entry -> System.out.print(BaselineFile.format(entry)));
             return ExitCode.VALID;
+        }
+
+        /** Beside a finding that Sunder does not recognize, a recognized bug is another bug, with another ticket. */
+        private static List<ViolationGroup> ofOneTicket(List<ViolationGroup> fresh) {
+            Map<Boolean, List<ViolationGroup>> byRecognition = fresh.stream()
+                    .collect(Collectors.partitioningBy(
+                            group -> !group.signature().bugs().isEmpty()));
+            List<ViolationGroup> unrecognized = byRecognition.getOrDefault(false, List.of());
+            if (unrecognized.isEmpty()) {
+                return fresh;
+            }
+            for (ViolationGroup group : byRecognition.getOrDefault(true, List.of())) {
+                System.out.println(Printable.line(group.describe() + " was left out, because it is a recognized bug of"
+                        + " Kafka; to add it too, run this command again with its ticket"));
+            }
+            return unrecognized;
         }
 
         private void checkBreadth(BaselineEntry entry) {

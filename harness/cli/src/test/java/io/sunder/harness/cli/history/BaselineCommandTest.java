@@ -133,6 +133,16 @@ class BaselineCommandTest {
     }
 
     @Test
+    void aRecognizedBugIsNotFiledUnderTheTicketOfAnotherFinding() {
+        night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).version("4.5.0"));
+
+        sunder("baseline add ~run2 --ticket OURS-4 --file ~known.yaml --force").expect(ExitCode.VALID, "was left out");
+        assertThat(folder.resolve("known.yaml")).content().contains("OURS-4").doesNotContain("bug: KAFKA-15591");
+        sunder("baseline add ~run2 --ticket KAFKA-15591 --file ~known.yaml")
+                .expect(ExitCode.VALID, "already matches OURS-4", "bug: KAFKA-15591");
+    }
+
+    @Test
     void aKnownFindingDoesNotHideAnUnknownVerdict() {
         TrialResult known = result(2, new SyntheticRun(SyntheticRun.KAFKA_15591), ExpectedVerdict.VALID);
         night(known.withFindings(new TrialFindings(
