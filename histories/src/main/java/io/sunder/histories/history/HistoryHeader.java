@@ -276,10 +276,14 @@ public record HistoryHeader(
         return limit;
     }
 
+    /** Kafka's verifiable producer sets retries=0, so that is the default for an import of its output. */
     private static Contract contract(JsonNode node) {
-        return node.has("contract")
-                ? ContractJson.read(node.get("contract"), Contract.strictest())
-                : Contract.strictest();
+        Contract contract = node.get("contract") == null
+                ? Contract.strictest()
+                : ContractJson.read(node.get("contract"), Contract.strictest());
+        boolean sentOnce = node.path("imported").path("from").asString("").equals("kafka-verifiable")
+                && !node.path("contract").has("retries");
+        return sentOnce ? contract.withoutRetries() : contract;
     }
 
     /**

@@ -111,6 +111,10 @@ class VerifiableClientTest {
                         < found.events().indexOf("0 ok send [[\"send\",\"t-0\",[0,1]]]"),
                 found.events()::toString);
         assertEquals("false", found.contractField("retries"), "the producer sets retries=0");
+        String unstated = found.text().replaceFirst(",\"retries\":false", "");
+        assertFalse(unstated.contains("retries"), unstated);
+        Path file = Files.writeString(folder.resolve("unstated.jsonl"), unstated);
+        assertFalse(HistoryCheck.check(file).contract().retries(), "the default for this tool");
         assertEquals("false", found.contractField("idempotence"), "and so switches idempotence off");
         assertTrue(found.hasSends());
     }
