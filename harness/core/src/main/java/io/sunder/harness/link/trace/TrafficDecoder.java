@@ -61,6 +61,8 @@ final class TrafficDecoder {
         private RequestHeader header;
         private Optional<FetchSessions.Session> session = Optional.empty();
         private long sequence = -1;
+        /** Whether the broker got a placeholder, whose response the link replaces with an error. */
+        private boolean intercepted;
 
         InFlight(RequestHeader header) {
             this.header = header;
@@ -177,6 +179,11 @@ final class TrafficDecoder {
             return;
         }
         connection.speaksKafka |= !request;
+        if (request) {
+            exchange.intercepted = event.handling() == Handling.INTERCEPTED;
+        } else if (exchange.intercepted && event.handling() != Handling.INJECTED) {
+            return; // the link has discarded the response to the placeholder, for example because the client is gone
+        }
         ApiKeys api = exchange.header.apiKey();
         Optional<String> problem = decode(connection, event, exchange);
         // Metadata requests are captured, but are no part of the trace.

@@ -39,6 +39,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
@@ -179,6 +180,31 @@ class TraceRecorderTest extends TracedLinks {
                         PRODUCE + " INTERCEPTED",
                         "1>client Produce response: orders-0 NOT_ENOUGH_REPLICAS INJECTED",
                         PRODUCE);
+    }
+
+    @Test
+    void omitsTheDiscardedResponseToThePlaceholderOfAnInterceptedRequest() throws IOException {
+        Wire wire = record(CLIENT);
+        var dropFirst =
+                new FrameEffect(FrameEffect.Action.DROP, new FrameFilter("Produce", 1, 1, "", ""), Duration.ZERO);
+        AppliedEffect drop = mesh.apply(CLIENT, dropFirst, Direction.RESPONSE);
+        wire.request(produce());
+        byte[] first = response(new ProduceResponseData(), 9);
+        var filter = new FrameFilter("Produce", 1, 1, "", "");
+        var unused = mesh.apply(CLIENT, FrameEffect.errorResponse(filter, "NOT_ENOUGH_REPLICAS"), Direction.REQUEST);
+        wire.client().getOutputStream().write(produce());
+        skipFrame(wire.server());
+        byte[] second = response(new ApiVersionsResponseData(), 0);
+        wire.server()
+                .getOutputStream()
+                .write(ByteBuffer.allocate(first.length + second.length)
+                        .put(first)
+                        .put(second)
+                        .array());
+        await().until(() -> drop.witness().isPresent());
+        drop.heal();
+
+        assertThat(finish()).containsExactly(PRODUCE, PRODUCE + " INTERCEPTED", "1>client Produce response DROPPED");
     }
 
     private static void skipFrame(Socket socket) throws IOException {
