@@ -117,12 +117,19 @@ class HeldGuaranteesTest {
                     run.resolve(TRACE),
                     lines.lines()
                             .limit(3_000)
-                            .map(line -> line.replaceAll("(?<mark>\"high-watermark\":[1-9]\\d*)", "${mark}000"))
+                            .map(HeldGuaranteesTest::raiseHighWatermarks)
                             .toList());
         }
         JsonHistory copy = history.copy();
         copy.events().removeIf(event -> JsonHistory.has(event, "f", "trace"));
         return check(copy, run).of(Guarantee.REPLICATION).status() == Status.VIOLATED;
+    }
+
+    /** A partition of a Fetch response is an array that begins with its name, its error and its high watermark. */
+    private static String raiseHighWatermarks(String line) {
+        return line.contains("\"fetch-response\"")
+                ? line.replaceAll("(?<mark>\\[\"[^\"]+\",\"NONE\",[1-9]\\d*)", "${mark}000")
+                : line;
     }
 
     private static Guarantees check(JsonHistory history, Path run) throws IOException {

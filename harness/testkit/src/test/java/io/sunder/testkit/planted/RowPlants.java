@@ -178,10 +178,10 @@ final class RowPlants {
         List.copyOf(offsets.propertyNames()).forEach(partition -> offsets.put(partition, offset));
     }
 
-    /** Takes a late record, since retention and compaction are entitled to remove early ones. */
+    /** Takes a late record with its duplicates, since retention and compaction are entitled to remove early ones. */
     private static void loseRecord(JsonHistory copy, Read from) {
-        JsonNode lost = from.records.get(Math.max(0, from.records.size() - 2));
-        reads(copy, from.partition).forEach(read -> read.records.removeIf(lost::equals));
+        JsonNode lost = from.records.get(Math.max(0, from.records.size() - 2)).get(1);
+        reads(copy, from.partition).forEach(read -> read.records.removeIf(record -> lost.equals(record.get(1))));
     }
 
     private static void duplicateRecord(JsonHistory copy, Read read) {
