@@ -121,7 +121,10 @@ class HeldGuaranteesTest {
                             .toList());
         }
         JsonHistory copy = history.copy();
-        copy.events().removeIf(event -> JsonHistory.has(event, "f", "trace"));
+        // The event stays, because the trace's entries count the events before them.
+        copy.events().stream()
+                .filter(event -> JsonHistory.has(event, "f", "trace"))
+                .forEach(event -> event.put("f", "omitted"));
         return check(copy, run).of(Guarantee.REPLICATION).status() == Status.VIOLATED;
     }
 
