@@ -128,10 +128,10 @@ class HeldGuaranteesTest {
         return check(copy, run).of(Guarantee.REPLICATION).status() == Status.VIOLATED;
     }
 
-    /** A partition of a Fetch response is an array that begins with its name, its error and its high watermark. */
+    /** A partition of a Fetch response is an object, or an array of its name, error, high watermark and more. */
     private static String raiseHighWatermarks(String line) {
         return line.contains("\"fetch-response\"")
-                ? line.replaceAll("(?<mark>\\[\"[^\"]+\",\"NONE\",[1-9]\\d*)", "${mark}000")
+                ? line.replaceAll("(?<mark>(\"high-watermark\":|\\[\"[^\"]+\",\"NONE\",)[1-9]\\d*)", "${mark}000")
                 : line;
     }
 
