@@ -25,7 +25,7 @@ class HuntIT {
         assertEquals(ExitCode.INVALID, first.exitCode(), first.output());
         assertThat(first.output()).contains("found      ").containsPattern("[1-9]\\d+ of \\d+ branches");
         assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
-        assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/Partition.java.html"))
+        assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/LocalPartition.java.html"))
                 .exists();
         assertThat(new ResultFile(folder.resolve("night")).latest())
                 .allMatch(result -> result.key().seed() % 3 == 2);

@@ -51,7 +51,7 @@ class TutorialIT {
         for (MatchResult block : BLOCK.matcher(tutorial).results().toList()) {
             if (block.group(1).equals("sh")) {
                 output = execute(block.group(2).replace("--runtime docker", "--runtime " + runtime));
-            } else {
+            } else if (block.group(1).isEmpty()) { // a block of "text" is a picture
                 quotes++;
                 for (String quoted : block.group(2)
                         .lines()
