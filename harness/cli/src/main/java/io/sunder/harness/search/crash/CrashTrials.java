@@ -60,10 +60,15 @@ record CrashTrials(SavedRun run, PointSequence sequence, Path store, String buil
             return crash(point, time, occurrence, Optional.empty());
         } else if (phase == Phase.SLOW_SENDS) {
             return crash(point, schedule.earlyIn(situation), Optional.empty(), Optional.empty());
-        } else if (phase == Phase.STEADY && sequence.hasRegularPlace(point)) {
+        } else if (phase == Phase.STEADY && sequence.hasRegularPlace(point) && seesAllEffectsOf(point.instance())) {
             return crash(point, time, Optional.empty(), Optional.of(point.place()));
         }
         return crash(point, Duration.ZERO, occurrence, Optional.empty());
+    }
+
+    /** A place counts from the effects before it. One from a simulation may depend on files, which no link sees. */
+    private boolean seesAllEffectsOf(int instance) {
+        return sequence.ofInstance(instance).stream().allMatch(this::canTry);
     }
 
     private static FaultSpec crash(CrashPoint point, Duration at, Optional<Occurrence> nth, Optional<String> place) {
