@@ -1,7 +1,8 @@
 # Each order must reach both invoices and audit. After a restart, the application writes nothing to audit.
 # exit: 1
 # says: lost-result
-# says: audit: instance 1 committed
+# says: audit: instance 1 fetched
+# says: without its result
 name: second-output-lost
 brokers: 1
 properties: {group.min.session.timeout.ms: 1000, broker.session.timeout.ms: 6000}
