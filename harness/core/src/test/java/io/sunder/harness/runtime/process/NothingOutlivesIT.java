@@ -59,6 +59,7 @@ class NothingOutlivesIT {
     private void startHarness() throws Exception {
         harness = new ProcessBuilder(
                         NodeCommand.currentJava().toString(),
+                        "-Dsunder.home=" + System.getProperty("sunder.home"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         AbandonedHarness.class.getName(),
