@@ -76,7 +76,10 @@ class KafkaAsDistributedIT {
                 """, "kafka-home:" + homeWithReload4j());
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(verdict().has("warnings")).as(run.output()).isFalse();
+        assertThat(verdict().path("warnings").values())
+                .singleElement()
+                .asString()
+                .contains("the producer and the consumer of this build were not tested");
         assertThat(verdict().at("/tested/broker/version").asString()).isEqualTo(OLD_VERSION);
         assertThat(verdict()
                         .at("/tested/settings/broker/zookeeper.session.timeout.ms/default")
