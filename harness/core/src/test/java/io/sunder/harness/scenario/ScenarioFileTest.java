@@ -440,11 +440,22 @@ class ScenarioFileTest {
     }
 
     @Test
-    void limitsTheNumberOfAliases() {
-        String valid = "name: x\nfaults: [&f {at: 1s, kill: 1}" + ", *f".repeat(50) + "]";
-        assertEquals(51, parse(valid).faults().size());
+    void acceptsManyAliases() {
+        String text = "name: x\nfaults: [&f {at: 1s, kill: 1}" + ", *f".repeat(200) + "]";
 
-        ScenarioException error = assertThrows(ScenarioException.class, () -> parse(valid.replace("]", ", *f]")));
-        assertTrue(error.getMessage().contains("aliases"), error.getMessage());
+        assertEquals(201, parse(text).faults().size());
+    }
+
+    @Test
+    void limitsTheExpansionOfAliases() {
+        StringBuilder billion = new StringBuilder("a0: &a0 [x]\n");
+        for (int i = 1; i <= 30; i++) {
+            billion.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
+        }
+        for (String text : List.of(billion.toString(), "faults: &f [*f]")) {
+            assertEquals(
+                    "s.yaml: has over a million values when its aliases are expanded",
+                    assertThrows(ScenarioException.class, () -> parse(text)).getMessage());
+        }
     }
 }

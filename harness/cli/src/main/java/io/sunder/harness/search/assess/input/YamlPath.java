@@ -11,7 +11,7 @@ final class YamlPath {
 
     private static final String MERGE_KEY = "<<";
 
-    /** An alias may refer to a mapping that contains it. */
+    /** Merging recurses, so a long chain of merge keys would exhaust the stack. */
     private static final int MAX_MERGE_DEPTH = 10;
 
     private YamlPath() {}
