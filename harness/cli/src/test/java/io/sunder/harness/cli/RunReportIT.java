@@ -211,6 +211,6 @@ class RunReportIT {
         browser.one("td a").click();
         browser.awaitDrawn();
         assertThat(browser.one("#outages").getDomProperty("textContent"))
-                .contains("kill broker-1", "ISR below min.insync.replicas");
+                .contains("kill broker-1", "the ISR of orders-0 was below min.insync.replicas");
     }
 }
