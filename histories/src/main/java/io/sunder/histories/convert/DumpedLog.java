@@ -45,7 +45,13 @@ final class DumpedLog extends ClientLog {
                     + "|(?: key: (?<key>.*?))?(?: payload: ?(?<payload>.*))?| .*)",
             Pattern.DOTALL);
     private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|-?\\d+ is followed by \\d+"
-            + "|Found \\d+ invalid bytes .*|Ignoring unknown file .*|\\[?(?:\\.\\.\\.|\\x{2026})]?\\s*");
+            + "|Ignoring unknown file .*|\\[?(?:\\.\\.\\.|\\x{2026})]?\\s*");
+
+    private static final Pattern PART_OF_BATCH = Pattern.compile("lastOffset: \\d+ count: ");
+
+    /** With these lines, the tool stops before the end of a segment. */
+    private static final Pattern FAILURE =
+            Pattern.compile("Found \\d+ invalid bytes .*|Exception in thread \".*|" + ToolNotices.EXCEPTION);
 
     /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
     private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
@@ -87,6 +93,9 @@ final class DumpedLog extends ClientLog {
         private Optional<Segment> segment = Optional.empty();
         private boolean begun;
 
+        /** Whether the current file has batches that are no part of a replica. */
+        private boolean skipsBatches;
+
         @Override
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
@@ -105,6 +114,7 @@ final class DumpedLog extends ClientLog {
                 begun = true;
                 // Such a directory is no replica, and may belong to an earlier topic of the same name.
                 boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
+                skipsBatches = abandoned || text.strip().endsWith(".checkpoint");
                 segment = abandoned ? Optional.empty() : startSection(text.strip());
                 if (abandoned) {
                     return Entry.of(
@@ -112,6 +122,12 @@ final class DumpedLog extends ClientLog {
                             sink -> sink.note("a segment in a directory that ends in -delete or -stray was skipped"));
                 }
                 segment.ifPresent(segments::add);
+            } else if (segment.isEmpty()
+                    && !skipsBatches
+                    && PART_OF_BATCH.matcher(text).find()) {
+                throw new MalformedEventException("is a batch that belongs to no segment: expected a whole line that"
+                        + " starts with baseOffset, in the dump of a .log file; found '" + ImportNotes.excerpt(text)
+                        + "'");
             } else if (segment.isEmpty() || !segment.get().read(text)) {
                 if (segment.isPresent() && !isRemark(text) && !ToolNotices.matches(line)) {
                     throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset,"
@@ -148,7 +164,7 @@ final class DumpedLog extends ClientLog {
         private final List<DumpedRecord> records = new ArrayList<>();
         private final List<Epoch> epochs = new ArrayList<>();
         private final List<TransactionEntry> transactions = new ArrayList<>();
-        private final List<String> corruptBatches = new ArrayList<>();
+        private final List<String> alarms = new ArrayList<>();
         private OptionalLong startOffset = OptionalLong.empty();
         private long endOffset;
         private final List<LogBatch> batches = new ArrayList<>();
@@ -156,6 +172,9 @@ final class DumpedLog extends ClientLog {
         private long printedInBatch;
         /** Whether the last key or payload may contain a newline, which the tool prints unescaped. */
         private boolean payloadMayContinue;
+
+        /** A line within a key or payload that reads like a failure. It is one unless the dump goes on. */
+        private Optional<String> possibleFailure = Optional.empty();
 
         /** The offset after the last record that has a line of its own, or 0 if there is none. */
         private long printedEndOffset;
@@ -177,6 +196,13 @@ final class DumpedLog extends ClientLog {
                 startOffset = OptionalLong.of(endOffset);
             } else if (next.matches()) {
                 batch(next);
+            } else if (FAILURE.matcher(text).matches()) {
+                String alarm = "the dump of " + partition + " stops at offset " + endOffset + " with '" + text + "'";
+                if (payloadMayContinue) {
+                    possibleFailure = Optional.of(alarm);
+                } else {
+                    alarms.add(alarm);
+                }
             } else if (payloadMayContinue && !text.startsWith("| offset: ")) {
                 if (isRemark(text)) {
                     return false;
@@ -191,7 +217,8 @@ final class DumpedLog extends ClientLog {
         }
 
         private void continuePayload(String text) {
-            if (printedEndOffset > keptFromOffset
+            if (possibleFailure.isEmpty()
+                    && printedEndOffset > keptFromOffset
                     && records.get(records.size() - 1).content() == Content.BINARY) {
                 DumpedRecord last = records.remove(records.size() - 1);
                 records.add(
@@ -201,6 +228,7 @@ final class DumpedLog extends ClientLog {
 
         private void batch(Matcher line) {
             payloadMayContinue = false;
+            possibleFailure = Optional.empty();
             LogBatch next = header(line);
             if (startOffset.isEmpty()) { // an excerpt
                 endOffset = next.firstOffset();
@@ -211,7 +239,7 @@ final class DumpedLog extends ClientLog {
                 DumpedReplica.addIfNew(epochs, new Epoch(next.leaderEpoch(), Math.max(endOffset, next.firstOffset())));
             }
             if (line.group("valid").equals("false")) {
-                corruptBatches.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
+                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
                         + line.group("crc") + " isvalid: false'");
             }
             keptFromOffset = endOffset;
@@ -256,6 +284,7 @@ final class DumpedLog extends ClientLog {
                         + in.firstOffset() + " to " + in.lastOffset());
             }
             printedInBatch++;
+            possibleFailure = Optional.empty();
             payloadMayContinue = false;
             printedEndOffset = offset + 1;
             if (in.type() != LogBatch.Type.CONTROL) {
@@ -333,7 +362,8 @@ final class DumpedLog extends ClientLog {
                 sink.note(partition + ": a dump ends within a batch, at offset " + endOffset);
             }
             endBatch();
-            corruptBatches.forEach(sink::alarm);
+            alarms.forEach(sink::alarm);
+            possibleFailure.ifPresent(sink::alarm);
             startOffset.ifPresent(start -> sink.segment(new DumpedReplica(
                     logDirectory, partition, start, endOffset, records, epochs, transactions, batches)));
         }

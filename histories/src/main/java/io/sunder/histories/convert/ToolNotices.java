@@ -5,12 +5,16 @@ import java.util.regex.Pattern;
 /** Recognizes the messages that Kafka's tools and the JVM print among their results. */
 final class ToolNotices {
     private static final String LEVEL = "(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)";
+
+    /** The first line of a stack trace. */
+    static final String EXCEPTION = "(?:org\\.apache\\.kafka|java)\\.[\\w.$]+(?:Exception|Error)(?::.*)?";
+
     private static final Pattern NOTICE = Pattern.compile(String.join(
             "|",
             "\\[\\d{4}-\\d\\d-\\d\\d [^]]*] " + LEVEL + " .*",
             "\\[[^]]+] " + LEVEL + " (?:org\\.apache\\.)?kafka\\..*",
             "\\d{4}-\\d\\d-\\d\\d[T ][\\d:.,]+Z? main " + LEVEL + " .*",
-            "(?:Caused by: )?(?:org\\.apache\\.kafka|java)\\.[\\w.$]+(?:Exception|Error)(?::.*)?",
+            "(?:Caused by: )?" + EXCEPTION,
             "\\s+at [\\w.$/<>]+\\(.*\\)|\\s+\\.\\.\\. \\d+ more",
             "(?i:(?:warning: )?(?:the )?(?:option )?)--[\\w.-]+ .*deprecated.*",
             "The consumer rebalance protocol \\(KIP-848\\).*",

@@ -5,17 +5,22 @@ import static io.sunder.histories.convert.ImportRun.console;
 import static io.sunder.histories.convert.ImportRun.kcat;
 import static io.sunder.histories.convert.ImportRun.producer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.MultiPassCheck;
+import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps are checked against the rules of a Kafka log, alone and against each other. */
 class DumpRulesTest {
@@ -134,6 +139,31 @@ class DumpRulesTest {
         assertEquals(OUT_OF_ORDER, check("This is what we saw:\n" + withoutHeader(start.idempotent(10, 9))));
     }
 
+    @Test
+    void aBatchOutsideOfASegmentIsRefused() {
+        String lines = withoutHeader(twoBatches());
+        for (String dump :
+                List.of(lines.substring(4), dump() + "Dumping /d/stock-0/" + "0".repeat(20) + ".index\n" + lines)) {
+            String message =
+                    assertThrows(HistoryException.class, () -> check(dump)).getMessage();
+            assertTrue(message.contains("belongs to no segment"), message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Found 5 invalid bytes at the end of 0.log\n",
+                "Exception in thread \"main\" org.apache.kafka.common.KafkaException: x\n\tat a.B.c(B.java:1)\n",
+                "org.apache.kafka.common.errors.CorruptRecordException: Found record size 0\n\tat a.B.c(B.java:1)\n"
+            })
+    void aDumpThatStopsWithAFailureIsNotValid(String failure) throws IOException {
+        String binary = dump().record(0, "\uFFFD").toString();
+        assertEquals("unknown", check(twoBatches() + failure));
+        assertEquals("unknown", check(binary + failure, binary));
+        assertEquals("valid", check(binary + failure + withoutHeader(dump().plain(1))), "a part of the payload");
+    }
+
     private static String withoutHeader(DumpText dump) {
         return dump.toString().substring(dump.toString().indexOf("baseOffset"));
     }
@@ -167,11 +197,17 @@ class DumpRulesTest {
         assertEquals(
                 "invalid, violation 1 replica-divergence",
                 check(twoBatches(), dump().producerEpoch(1).idempotent(0, 0).idempotent(1, 1)));
+        assertEquals(
+                "invalid, violation 1 replica-divergence",
+                check(dump().keyed(0, "a", "paid"), dump().keyed(0, "b", "paid")));
     }
 
     @Test
     void aProducerMayExpireBeforeItsNextBatch() throws IOException {
-        assertEquals("valid", check(twoBatches().after(DAY).idempotent(2, 7)));
+        assertEquals("valid", check(twoBatches().after(DAY).sequence(0).plain(2)));
+        assertEquals(
+                "unknown, undecided 1 nonmonotonic-send",
+                check(twoBatches().after(DAY).idempotent(2, 7)));
         assertEquals(
                 "valid, allowed 1 duplicate",
                 check(twoBatches()

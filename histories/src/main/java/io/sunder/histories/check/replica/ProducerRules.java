@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,11 @@ final class ProducerRules {
                     .filter(text -> !mayHaveExpired(last.get(batch.producerId()), appendedByMs))
                     .or(() -> mayBeForgotten ? Optional.empty() : sequenceProblem(next))
                     .ifPresent(text -> add(AnomalyKind.NONMONOTONIC_SEND, Ruling.FORBIDDEN, batch, text));
+            if (mayBeForgotten) {
+                sequenceProblem(next)
+                        .filter(text -> skipsAhead(batch))
+                        .ifPresent(text -> skippedAfterExpiry(batch, text));
+            }
             if (!lastData.containsKey(batch.producerId())
                     && hasSequence(batch)
                     && batch.sequence() > next.missingOffsets) {
@@ -158,6 +164,19 @@ final class ProducerRules {
                         + "; they were lost, unless it wrote them to an earlier topic of this name"),
                 batch,
                 text);
+    }
+
+    /** A producer that was forgotten may start its numbers again, but has no reason to skip any. */
+    private boolean skipsAhead(LogBatch batch) {
+        LogBatch previous = Objects.requireNonNull(lastData.get(batch.producerId())).batch;
+        return batch.producerEpoch() > previous.producerEpoch()
+                || batch.sequence() > previous.sequence() + previous.offsets();
+    }
+
+    private void skippedAfterExpiry(LogBatch batch, String text) {
+        Ruling ruling = Ruling.undecided("in " + partition + ", " + text
+                + "; the leader may have forgotten the idle producer, and would then not notice lost records");
+        add(AnomalyKind.NONMONOTONIC_SEND, ruling, batch, text);
     }
 
     private Optional<String> epochProblem(LogBatch batch) {

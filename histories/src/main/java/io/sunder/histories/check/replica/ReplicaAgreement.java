@@ -111,14 +111,15 @@ public final class ReplicaAgreement {
     }
 
     /**
-     * Equal records are still different writes if different leaders appended them, or different producers sent them.
+     * Equal records are still different writes if different leaders appended them, or different producers sent them,
+     * or their batches differ in what a history omits, such as timestamps and headers.
      */
     private Optional<Difference> otherWrite(ObservedLog a, ObservedLog b) {
         Map<Long, LogBatch> batches = new HashMap<>();
         a.batches().forEach(batch -> batches.putIfAbsent(batch.firstOffset(), batch));
         for (LogBatch batch : b.batches()) {
             LogBatch other = batches.remove(batch.firstOffset());
-            if (other != null && !origin(other).equals(origin(batch))) {
+            if (other != null && !isSameWrite(other, batch)) {
                 String text = "offset " + batch.firstOffset() + " of " + partition.name() + " has " + describe(other)
                         + " on replica " + a.replica() + " and " + describe(batch) + " on replica " + b.replica();
                 return Optional.of(new Difference(
@@ -126,6 +127,13 @@ public final class ReplicaAgreement {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean isSameWrite(LogBatch a, LogBatch b) {
+        return origin(a).equals(origin(b))
+                && (a.checksum() == b.checksum()
+                        || a.checksum() == LogBatch.REWRITTEN
+                        || b.checksum() == LogBatch.REWRITTEN);
     }
 
     private static List<Long> origin(LogBatch batch) {
@@ -137,7 +145,8 @@ public final class ReplicaAgreement {
                 + (batch.producerId() < 0
                         ? ""
                         : " (producer id " + batch.producerId() + ", epoch " + batch.producerEpoch()
-                                + ", sequence number " + batch.sequence() + ")");
+                                + ", sequence number " + batch.sequence() + ")")
+                + (batch.checksum() == LogBatch.REWRITTEN ? "" : " with checksum " + batch.checksum());
     }
 
     private Optional<Difference> divergence(ObservedLog a, ObservedLog b) {
