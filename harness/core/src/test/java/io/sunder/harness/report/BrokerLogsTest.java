@@ -151,11 +151,94 @@ class BrokerLogsTest {
     @Test
     void theWarningInTheServerLogSufficesForTheHighWatermark() throws IOException {
         String prefix = "[2025-10-16 11:00:09,500] %s [UnifiedLog partition=stock-0, dir=/data] Truncating ";
-        assertThat(removals(prefix.formatted("WARN") + "stock-0 to offset 12 below high watermark 20\n"
-                        + prefix.formatted("INFO") + "to offset 12\n"))
+        String warning = prefix.formatted("WARN") + "stock-0 to offset 12 below high watermark 20\n";
+        for (String log : List.of(warning, warning + prefix.formatted("INFO") + "to offset 12\n")) {
+            assertThat(removals(log))
+                    .singleElement()
+                    .asString()
+                    .startsWith("broker 0 removed the offsets from 12 on of stock-0; 8 were below its high watermark");
+        }
+    }
+
+    private static String line(int second, String message) {
+        return "[2025-10-16 11:00:%02d] INFO %s\n".formatted(second, message);
+    }
+
+    private static String role(int second, int broker, String role, int epoch, int logEnd, int highWatermark) {
+        return line(
+                second,
+                "[Broker id=%d] %s stock-0 starts at leader epoch %d from offset %d with high watermark %d"
+                        .formatted(broker, role, epoch, logEnd, highWatermark));
+    }
+
+    private static String shrinking(int second) {
+        return line(second, "[Partition stock-0 broker=0] Shrinking ISR from 0,1 to 0. Leader: (highWatermark: 20,");
+    }
+
+    private static String truncation(int second) {
+        return line(second, "[UnifiedLog partition=stock-0, dir=/data] Truncating to offset 12");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%s  | ", "[pod/%s/main] "})
+    void interleavedLinesBelongToTheirContainers(String prefix) throws IOException {
+        String text = prefix.formatted("a")
+                + role(2, 7, "Follower", 1, 25, 20)
+                + prefix.formatted("b")
+                + role(2, 8, "Leader", 1, 12, 12)
+                + prefix.formatted("web")
+                + line(3, "server started")
+                + prefix.formatted("a")
+                + truncation(3);
+
+        assertThat(read(file("all.log", text)).headline())
+                .isEqualTo("broker 7 removed offsets 12-24 of stock-0; 8 were below its high watermark");
+    }
+
+    @Test
+    void aHighWatermarkCountsWithoutItsLeadersElectionAndAfterACrash() throws IOException {
+        assertThat(removals(
+                        shrinking(1) + role(5, 0, "Follower", 3, 25, 2) + truncation(6),
+                        role(4, 1, "Leader", 3, 12, 12)))
+                .satisfiesExactly(
+                        text -> assertThat(text).startsWith("broker 1 became leader of stock-0 without offsets 12-19"),
+                        text -> assertThat(text).startsWith("broker 0 removed offsets 12-24 of stock-0; 8 were below"));
+    }
+
+    @Test
+    void anEmptyFollowerInEpochZeroIsNoNewTopic() throws IOException {
+        String leader = role(0, 0, "Leader", 0, 0, 0) + shrinking(1);
+        String emptied = role(2, 1, "Follower", 0, 0, 0) + role(3, 1, "Leader", 1, 0, 0);
+
+        assertThat(removals(leader, emptied)).singleElement().asString().contains("without offsets 0-19");
+        assertThat(removals(leader + role(2, 0, "Leader", 0, 0, 0), emptied)).isEmpty();
+    }
+
+    @Test
+    void theElectionFollowsTheBrokersOwnLeadership() throws IOException {
+        String others = role(0, 1, "Leader", 1, 12, 12) + role(2, 2, "Leader", 3, 12, 12);
+
+        assertThat(removals(
+                        role(1, 0, "Leader", 2, 12, 12) + role(3, 0, "Follower", 3, 25, 12) + truncation(4), others))
                 .singleElement()
                 .asString()
-                .startsWith("broker 0 removed the offsets from 12 on of stock-0; 8 were below its high watermark");
+                .contains("after broker 2 had become leader in epoch 3");
+    }
+
+    @Test
+    void changesWithinOneSecondAreOrderedByTheirOffsets() throws IOException {
+        assertThat(removals(truncation(3), role(3, 0, "Follower", 1, 25, 20) + role(3, 0, "Follower", 2, 12, 12)))
+                .singleElement()
+                .asString()
+                .contains("offsets 12-24 of stock-0; 8 were below");
+    }
+
+    @Test
+    void aTruncationWithAnUnknownTimestampIsNotDenied() throws IOException {
+        BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED.replace("2025-10-16", "16/10/2025")));
+
+        assertThat(logs.headline()).startsWith("parts of the logs cannot be read");
+        assertThat(logs.notes()).singleElement().asString().contains("b.log has elections or truncations without a");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.LogPatterns;
 import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.histories.history.event.LoggedChange;
+import io.sunder.histories.history.event.LoggedChange.Truncated;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.GuaranteeText;
 import java.io.BufferedReader;
@@ -47,13 +48,16 @@ public final class BrokerLogs {
 
     private static final int DETECTION_LINES = 1_000;
 
-    /**
-     * A warning before a truncation, or a leader's request to shrink the ISR. Of the first two groups, one is the
-     * partition.
-     */
-    private static final Pattern HIGH_WATERMARK =
-            Pattern.compile("(?:Truncating (\\S+) to offset \\d+ below high watermark "
-                    + "|\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: )(\\d{1,18})");
+    /** A warning before a truncation. The groups are the partition, the offset and the high watermark. */
+    private static final Pattern BELOW_HIGH_WATERMARK =
+            Pattern.compile("Truncating (\\S+) to offset (\\d{1,18}) below high watermark (\\d{1,18})");
+
+    /** A leader's request to shrink the ISR. The groups are the partition and the high watermark. */
+    private static final Pattern SHRINKING_ISR =
+            Pattern.compile("\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: (\\d{1,18})");
+
+    private static final Pattern ELECTION_OR_TRUNCATION =
+            Pattern.compile("starts at leader epoch \\d|Truncating (?:\\S+ )?to offset \\d");
 
     /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
     private static final Pattern DAMAGED_SEGMENT = Pattern.compile(
@@ -69,6 +73,7 @@ public final class BrokerLogs {
     // Sets, because Kafka writes some lines to several files.
     private final Set<LogLine> lines = new LinkedHashSet<>();
     private final Map<String, Set<LoggedChange>> changes = new HashMap<>();
+    private final Map<String, Set<Truncated>> announcedTruncations = new HashMap<>();
     private final LoggedLeaders leaders = new LoggedLeaders();
     private final List<String> skippedFiles = new ArrayList<>();
     private final Set<String> damage = new LinkedHashSet<>();
@@ -140,6 +145,10 @@ public final class BrokerLogs {
                     Optional<TimedLine> parsed = TimedLine.parse(line, zone);
                     if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
                         damage.accept(file.where() + " has JSON lines that cannot be read");
+                    } else if (parsed.isEmpty()
+                            && ELECTION_OR_TRUNCATION.matcher(line).find()) {
+                        damage.accept(file.where()
+                                + " has elections or truncations without a timestamp such as 2025-10-16 09:30:00");
                     }
                     return parsed.stream();
                 }));
@@ -154,17 +163,14 @@ public final class BrokerLogs {
     }
 
     private void add(HistorySource file) {
-        Optional<Integer> node = scan(
-                        file,
-                        zone,
-                        ignored -> {},
-                        all -> all.flatMap(line -> node(NODE_IN_LINE, line.text()).stream())
-                                .findFirst())
-                .or(() -> node(NODE_IN_PATH, file.where()));
-        if (!scan(file, zone, damage::add, all -> add(all, node.orElse(-1)))) {
+        Map<String, Integer> firstNodes = scan(file, zone, ignored -> {}, all -> {
+            Map<String, Integer> bySource = new HashMap<>();
+            all.filter(line -> !bySource.containsKey(line.source()))
+                    .forEach(line -> node(NODE_IN_LINE, line.text()).ifPresent(id -> bySource.put(line.source(), id)));
+            return bySource;
+        });
+        if (!scan(file, zone, damage::add, all -> add(file, all, firstNodes))) {
             skippedFiles.add(file.where());
-        } else if (node.isEmpty()) {
-            throw file.error(0, "does not name its broker; give the file a name such as broker-2.log");
         }
     }
 
@@ -172,15 +178,29 @@ public final class BrokerLogs {
         return pattern.matcher(text).results().findFirst().map((MatchResult id) -> Integer.valueOf(id.group(1)));
     }
 
-    /** Returns whether any line was known. A line that names no node belongs to the last one that was named. */
-    private boolean add(Stream<TimedLine> file, int firstNode) {
+    /**
+     * Returns whether any line was known. A line that names no node belongs to the last one that its source named.
+     *
+     * @param firstNodes the first node that each source in the file names
+     */
+    private boolean add(HistorySource file, Stream<TimedLine> all, Map<String, Integer> firstNodes) {
         LogParser parser = new LogParser(LogPatterns.KAFKA, (partition, change) -> add(partition.toString(), change));
         long changesBefore = parsedChanges;
-        int node = firstNode;
+        Map<String, Integer> nodes = new HashMap<>(firstNodes);
+        boolean anonymous = false;
         boolean known = false;
-        for (var each = file.iterator(); each.hasNext(); ) {
+        for (var each = all.iterator(); each.hasNext(); ) {
             TimedLine line = each.next();
-            node = node(NODE_IN_LINE, line.text()).orElse(node);
+            node(NODE_IN_LINE, line.text()).ifPresent(id -> nodes.put(line.source(), id));
+            int node = nodes.computeIfAbsent(
+                    line.source(),
+                    source -> node(NODE_IN_PATH, source + file.where()).orElse(-1));
+            if (node < 0
+                    && !firstNodes.isEmpty()
+                    && !ELECTION_OR_TRUNCATION.matcher(line.text()).find()) {
+                continue; // another service of the same Compose project
+            }
+            anonymous |= node < 0;
             long ms = Duration.between(start.orElseThrow(), line.time()).toMillis();
             String name = "node-" + node;
             String stamp = "[" + line.time() + "] ";
@@ -189,23 +209,34 @@ public final class BrokerLogs {
                     .ifPresent(text -> lines.add(new LogLine(ms, name, text)));
             known |= leaders.add(node, ms, line.text()) || (!known && parser.isImportant(line.text()));
         }
-        return known || parsedChanges > changesBefore;
+        known |= parsedChanges > changesBefore;
+        if (known && anonymous) {
+            throw file.error(0, "does not name its broker; give the file a name such as broker-2.log");
+        }
+        return known;
     }
 
     /** Adds the changes that a run need not read from logs, because it observes the replicas. */
     private void addUnobserved(int node, long ms, String text) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
-        Matcher watermark = HIGH_WATERMARK.matcher(text);
+        Matcher warning = BELOW_HIGH_WATERMARK.matcher(text);
+        Matcher shrinking = SHRINKING_ISR.matcher(text);
         Matcher damage = DAMAGED_SEGMENT.matcher(text);
-        if (watermark.find()) {
-            OptionalLong offset = OptionalLong.of(Long.parseLong(watermark.group(3)));
-            add(
-                    watermark.group(watermark.group(1) != null ? 1 : 2),
-                    new LoggedChange.AppliedState(node, nanos, -1, offset, false));
+        if (warning.find()) {
+            add(warning.group(1), highWatermark(node, nanos, warning.group(3)));
+            announcedTruncations
+                    .computeIfAbsent(warning.group(1), name -> new LinkedHashSet<>())
+                    .add(new Truncated(node, nanos, Long.parseLong(warning.group(2)), OptionalLong.empty(), false));
+        } else if (shrinking.find()) {
+            add(shrinking.group(1), highWatermark(node, nanos, shrinking.group(2)));
         } else if (damage.find()) {
             long offset = Long.parseLong(damage.group(2));
-            add(damage.group(1), new LoggedChange.Truncated(node, nanos, offset, OptionalLong.empty(), true));
+            add(damage.group(1), new Truncated(node, nanos, offset, OptionalLong.empty(), true));
         }
+    }
+
+    private static LoggedChange highWatermark(int node, long nanos, String offset) {
+        return new LoggedChange.AppliedState(node, nanos, -1, OptionalLong.of(Long.parseLong(offset)), false);
     }
 
     private void add(String partition, LoggedChange change) {
@@ -231,7 +262,9 @@ public final class BrokerLogs {
     public String headline() {
         List<LoggedRemoval> all = removals();
         if (all.isEmpty()) {
-            return "the logs show no truncation, which does not prove that no record was lost";
+            return damage.isEmpty()
+                    ? "the logs show no truncation, which does not prove that no record was lost"
+                    : "parts of the logs cannot be read; the rest shows no truncation";
         }
         return all.get(0).describe()
                 + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
@@ -241,7 +274,9 @@ public final class BrokerLogs {
     public List<String> notes() {
         return Stream.concat(
                         damage.stream(),
-                        skippedFiles.stream().map(file -> file + " has no election, ISR change or truncation"))
+                        skippedFiles.stream()
+                                .filter(file -> damage.stream().noneMatch(clause -> clause.startsWith(file + " ")))
+                                .map(file -> file + " has no election, ISR change or truncation"))
                 .toList();
     }
 
@@ -266,7 +301,18 @@ public final class BrokerLogs {
 
     /** Returns the role changes, truncations and other changes of a partition's replicas. */
     public List<LoggedChange> changes(String partition) {
-        return List.copyOf(changes.getOrDefault(partition, Set.of()));
+        Set<LoggedChange> logged = changes.getOrDefault(partition, Set.of());
+        // A log at the level WARN has only the warning.
+        Stream<Truncated> onlyAnnounced = announcedTruncations.getOrDefault(partition, Set.of()).stream()
+                .filter(announced -> logged.stream().noneMatch(change -> carriesOut(change, announced)));
+        return Stream.concat(logged.stream(), onlyAnnounced).toList();
+    }
+
+    private static boolean carriesOut(LoggedChange change, Truncated announced) {
+        return change instanceof Truncated cut
+                && cut.broker() == announced.broker()
+                && cut.truncatedTo() == announced.truncatedTo()
+                && cut.time() >= announced.time();
     }
 
     /** Returns the leaders and ISRs of a partition, by time. */

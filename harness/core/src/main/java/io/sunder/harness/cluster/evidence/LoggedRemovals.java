@@ -8,10 +8,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Finds the offsets that the replicas of one partition have lost, in the changes that their brokers logged.
@@ -39,7 +41,7 @@ final class LoggedRemovals {
 
     /**
      * The highest high watermark that any broker logged, unless its loss has been reported, and the epoch of that
-     * broker.
+     * broker, or -1 if its role change is in an older file.
      */
     private long committedOffset;
 
@@ -61,9 +63,7 @@ final class LoggedRemovals {
      * @param start the wall-clock time at which the times of the changes are zero
      */
     static List<LoggedRemoval> of(String partition, Instant start, List<LoggedChange> changes) {
-        List<LoggedChange> byTime = changes.stream()
-                .sorted(Comparator.comparingLong(LoggedChange::time))
-                .toList();
+        List<LoggedChange> byTime = inOrder(changes);
         LoggedRemovals finder = new LoggedRemovals(partition, start, byTime);
         for (LoggedChange change : byTime) {
             if (change instanceof RoleChange role) {
@@ -77,24 +77,52 @@ final class LoggedRemovals {
         return finder.removals;
     }
 
+    /**
+     * Role changes and truncations are in different files, and timestamps may be as coarse as a second. A truncation
+     * follows the other changes of its time, except for a role change that shows its result.
+     */
+    private static List<LoggedChange> inOrder(List<LoggedChange> changes) {
+        record LogEnd(int broker, long time, long offset) {}
+        Set<LogEnd> truncatedEnds = new HashSet<>();
+        for (LoggedChange change : changes) {
+            if (change instanceof LoggedChange.Truncated cut) {
+                truncatedEnds.add(new LogEnd(cut.broker(), cut.time(), cut.truncatedTo()));
+            }
+        }
+        return changes.stream()
+                .sorted(Comparator.comparingLong(LoggedChange::time)
+                        .thenComparing(change -> change instanceof RoleChange role
+                                && truncatedEnds.contains(new LogEnd(role.broker(), role.time(), role.logEnd())))
+                        .thenComparing(change -> change instanceof LoggedChange.Truncated))
+                .toList();
+    }
+
     private void roleChanged(RoleChange role) {
         roles.put(role.broker(), role);
         untruncated.put(role.broker(), role);
-        if (role.epoch() == 0 && role.logEnd() == 0) {
+        // Within epoch 0, an empty follower may merely have lost its disk.
+        if (role.epoch() == 0 && role.logEnd() == 0 && (role.role() == Role.LEADER || committedEpoch > 0)) {
             committedOffset = 0; // the topic may have been created again
         } else if (role.role() == Role.LEADER && committedEpoch < role.epoch() && role.logEnd() < committedOffset) {
             add(role, role.logEnd(), OptionalLong.empty(), OptionalLong.of(committedOffset), Optional.of(role));
             committedOffset = role.logEnd();
         }
-        highWatermark(role.broker(), role.highWatermark());
+        // After a crash, a broker logs the high watermark that it last saved.
+        long earlier = Math.min(highWatermarks.getOrDefault(role.broker(), 0L), role.logEnd());
+        highWatermarks.put(role.broker(), Math.max(earlier, role.highWatermark()));
+        committed(role.highWatermark(), role.epoch());
     }
 
     private void highWatermark(int broker, long offset) {
-        highWatermarks.put(broker, offset);
+        highWatermarks.merge(broker, offset, Math::max);
         RoleChange role = roles.get(broker);
-        if (role != null && offset > committedOffset) {
+        committed(offset, role == null ? -1 : role.epoch());
+    }
+
+    private void committed(long offset, long epoch) {
+        if (offset > committedOffset) {
             committedOffset = offset;
-            committedEpoch = role.epoch();
+            committedEpoch = epoch;
         }
     }
 
@@ -117,12 +145,19 @@ final class LoggedRemovals {
         }
     }
 
-    /** Returns the election that started the log at the truncation's offset, or else the last one before it. */
+    /**
+     * Of the elections since the broker last led, returns the first that started the log at the truncation's offset,
+     * or else the last.
+     */
     private Optional<RoleChange> election(LoggedChange.Truncated cut) {
         RoleChange role = roles.get(cut.broker());
+        long ledEpoch = elections.stream()
+                .filter(leader -> leader.broker() == cut.broker() && leader.time() < cut.time())
+                .mapToLong(RoleChange::epoch)
+                .reduce(-1, (first, second) -> second);
         List<RoleChange> earlier = elections.stream()
                 .filter(leader -> role == null ? leader.time() <= cut.time() : leader.epoch() <= role.epoch())
-                .filter(leader -> leader.broker() != cut.broker())
+                .filter(leader -> leader.broker() != cut.broker() && leader.epoch() > ledEpoch)
                 .toList();
         return earlier.stream()
                 .filter(leader -> leader.logEnd() == cut.truncatedTo())

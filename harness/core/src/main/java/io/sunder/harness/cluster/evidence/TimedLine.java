@@ -16,9 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A line of a user's broker log, in a text layout or in a JSON layout.
  *
+ * @param source the container that Compose or kubectl named before the line, or an empty text
  * @param text what follows the timestamp: the level and the message
  */
-record TimedLine(Instant time, String text) {
+record TimedLine(String source, Instant time, String text) {
     /** Kafka's own layout is {@code [2025-10-16 09:30:00,123] }; others differ in brackets, precision and zone. */
     private static final Pattern TIMESTAMP =
             Pattern.compile("^.{0,100}?(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)"
@@ -26,6 +27,8 @@ record TimedLine(Instant time, String text) {
 
     /** A JSON object, after what Compose or kubectl put before each line. */
     private static final Pattern JSON = Pattern.compile("[^{]{0,200}(\\{\\s*\".*\\})\\s*");
+
+    private static final Pattern SOURCE = Pattern.compile("\\S{1,200} +\\| |\\[pod/[^]]{1,200}] ");
 
     /** A greater number of seconds would be beyond the year 5000, so it is a number of milliseconds. */
     private static final double MAX_EPOCH_SECONDS = 1e11;
@@ -39,7 +42,10 @@ record TimedLine(Instant time, String text) {
         try {
             Matcher json = JSON.matcher(line);
             Optional<TimedLine> structured = json.matches() ? ofJson(json.group(1), zone) : Optional.empty();
-            return structured.isPresent() || line.startsWith("{") ? structured : ofText(line, zone);
+            Matcher prefix = SOURCE.matcher(line);
+            String source = prefix.lookingAt() ? prefix.group() : "";
+            return (structured.isPresent() || line.startsWith("{") ? structured : ofText(line, zone))
+                    .map(timed -> new TimedLine(source.replace(" ", ""), timed.time, timed.text));
         } catch (DateTimeException | ArithmeticException e) {
             return Optional.empty();
         }
@@ -61,7 +67,7 @@ record TimedLine(Instant time, String text) {
                 stamp.group(1) + "T" + stamp.group(2) + (stamp.group(3) == null ? "" : "." + stamp.group(3)));
         String offset = stamp.group(4) != null ? stamp.group(4) : stamp.group(5);
         ZoneId own = offset == null ? zone : ZoneOffset.of(offset);
-        return Optional.of(new TimedLine(local.atZone(own).toInstant(), line.substring(stamp.end())));
+        return Optional.of(new TimedLine("", local.atZone(own).toInstant(), line.substring(stamp.end())));
     }
 
     /**
@@ -81,7 +87,7 @@ record TimedLine(Instant time, String text) {
         return string(entry, "message", "short_message", "msg")
                 .flatMap(message -> time(entry, zone)
                         .filter(time -> time.isAfter(Instant.EPOCH) && time.isBefore(MAX_TIME))
-                        .map(time -> new TimedLine(time, level + " " + message)));
+                        .map(time -> new TimedLine("", time, level + " " + message)));
     }
 
     private static Optional<Instant> time(JsonNode entry, ZoneId zone) {
