@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Reads what the topics have received during one test. Methods throw a {@link org.apache.kafka.common.KafkaException}
+ * Reads what the topics have received during one test. Methods throw a {@link KafkaException}
  * if the cluster does not respond. Not thread-safe.
  */
 final class TestTopics implements AutoCloseable {
@@ -41,7 +43,19 @@ final class TestTopics implements AutoCloseable {
                 topics.names().stream()
                         .flatMap(topic -> topics.partitions(topic).stream())
                         .collect(Collectors.toMap(partition -> partition, topics::endOffset)),
-                Set.copyOf(topics.groups()));
+                earlierGroups());
+    }
+
+    /** The built-in broker cannot list groups. Knowing none only makes {@link #backlog} stricter. */
+    private Set<String> earlierGroups() {
+        try {
+            return Set.copyOf(topics.groups());
+        } catch (KafkaException e) {
+            if (e.getCause() instanceof UnsupportedVersionException) {
+                return Set.of();
+            }
+            throw e;
+        }
     }
 
     List<TopicRecord> read(String topic) {
