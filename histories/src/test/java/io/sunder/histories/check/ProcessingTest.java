@@ -1,7 +1,9 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests that transactions consume each input record exactly once. */
@@ -13,6 +15,29 @@ class ProcessingTest extends HistoryCases {
 
     private static String output(String records) {
         return "8: end b=10\n8: assign-beginning b\n8: read b " + records + "\n";
+    }
+
+    @Test
+    void aGroupWhosePositionWasTruncatedMayProcessTheLogAgain() {
+        String history = """
+                header unclean-leader-election=true
+                observer: __consumer_offsets-0 1 epoch=0 isr=1,2
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                2: subscribe t
+                2: whole poll a 0=10 | b 20 @ 0 consumed a=0..1
+                observer: a 1 epoch=0 isr=1,2
+                observer: a 1 epoch=0 isr=1
+                1: send a 11 @ 1
+                2: whole poll a 1=11 | b 21 @ 2 consumed a=1..2
+                %s
+                2: whole poll a 0=10 | b 22 @ 4 consumed a=0..1
+                observer: __consumer_offsets-0 1 epoch=0 isr=1,2
+                """;
+        AnomalyKind kind = AnomalyKind.TWICE_PROCESSED;
+
+        expectViolations(0, kind, history.formatted("observer: a 2 epoch=1 isr=2"));
+        expectViolations(1, kind, history.formatted(""));
     }
 
     @TestFactory

@@ -62,6 +62,20 @@ public final class GroupOrder {
         }
     }
 
+    /** Rules on the moves between two events that took a group back to an offset or below it. */
+    static Ruling ofRewinds(
+            PartitionFindings found, GroupProgress progress, long offset, long afterEvent, long untilEvent) {
+        GroupOrder order = new GroupOrder(found, progress);
+        return Ruling.anyOf(progress.moves().stream()
+                .filter(move -> afterEvent < move.event() && move.event() <= untilEvent && move.to() <= offset)
+                .map(move -> move.hasPreviousPosition() && move.to() < move.from()
+                        ? order.rewind(move.from(), move.fromEvent(), move)
+                        : move.committed()
+                                .filter(commit -> move.to() < commit.offset())
+                                .map(commit -> order.rewind(commit.acknowledged(), commit.event(), move))
+                                .orElse(Ruling.FORBIDDEN)));
+    }
+
     private void moved(Move move) {
         int row = records.at(move.to());
         boolean rebalanced = !move.hasPreviousPosition()
