@@ -328,4 +328,31 @@ class ReplicaChecksTest extends HistoryCases {
         expectViolations(0, kind, deleted + full + tail);
         expectViolations(0, kind, deleted + tail + full);
     }
+
+    @Test
+    void aLogStartOffsetIsNotJudgedByTheRecordsOfALaterLog() {
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                """ + HistoryFragments.fault("delete-records", "f", "a effects record-deletion=a<1") + """
+                5: replica 1 a start=1 log-start=1 hw=2 1=11
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                observer: a 2 epoch=1 isr=2 reported-by=[1,2]
+                1: send a 12 @ 0
+                1: send a 13 @ 1
+                controller: a 2 epoch=1 isr=1,2
+                5: replica 1 a %s hw=2 %s
+                controller: a 2 epoch=1 isr=1,2
+                9: end a=2
+                9: assign-beginning a
+                9: read a 0=12 1=13
+                """;
+        AnomalyKind kind = AnomalyKind.INCOMPLETE_ISR_MEMBER;
+
+        expectViolations(0, kind, history.formatted("start=0", "0=12 1=13"));
+        expectViolations(1, kind, history.formatted("start=1 log-start=1", "1=13"));
+    }
 }

@@ -66,7 +66,18 @@ public final class IsrMembers {
                     reportLogStart(found, replica, logStart, row, read.event());
                     return;
                 }
-                checkedOffset = logStart;
+                // A record that took its offset after this read is judged at a later one.
+                int later = partition
+                        .records()
+                        .firstBetween(
+                                checkedOffset,
+                                logStart,
+                                lacked -> partition.evidence().committedEvent(lacked) > read.event()
+                                        && partition
+                                                .losses()
+                                                .mayBeOfAnotherLog(lacked, read.requestEvent(), read.event()));
+                checkedOffset =
+                        later == Records.NONE ? logStart : partition.records().offset(later);
             }
         }
     }

@@ -304,6 +304,7 @@ public final class PartitionCheck {
                 && evidence.committedEvent(row) != EventIndex.NEVER
                 && !hasViolation(row)
                 && !reportedRecords.lost(row)
+                && !losses().mayBeOfAnotherLog(row, read.requestEvent(), read.event())
                 && !timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event())
                 && rules.cleanup()
                         .deletion(row, absence)

@@ -163,7 +163,7 @@ public final class Losses {
      * Returns whether the log that answered a request may have had something else at a record's offset: a lossy
      * election had removed the record, or discarded that log before the record was committed.
      */
-    boolean mayBeOfAnotherLog(int row, long requestEvent, long responseEvent) {
+    public boolean mayBeOfAnotherLog(int row, long requestEvent, long responseEvent) {
         return truncations.lossy().stream()
                 .anyMatch(truncation -> mayRemove(truncation, row, responseEvent)
                         ? !truncation.removalOf(partition.committedEvent(row)).isForbidden()
