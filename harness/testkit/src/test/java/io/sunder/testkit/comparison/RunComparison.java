@@ -72,8 +72,32 @@ public final class RunComparison {
                     && found.stream().anyMatch(this::followsDivergence)) {
                 answer = CheckerAnswer.SUPPRESSED;
             }
+            if (answer == CheckerAnswer.ALLOWED
+                    && fate.removal().filter(Truth::isForbidden).isPresent()
+                    && found.stream().allMatch(this::precedesLostWrite)) {
+                answer = CheckerAnswer.SUPPRESSED;
+            }
+            // The oracle lets a deletion excuse the records of all branches, even if a replica has diverged.
+            if (answer == CheckerAnswer.VIOLATION && truth.diverged() && fate.survival() == Survival.CLEANED_OR_LOST) {
+                answer = CheckerAnswer.SUPPRESSED;
+            }
             pairs.add(new RulingPair(Subject.RECORD, fate.removal(), answer, evident, describe(name, found)));
         }
+    }
+
+    /**
+     * The oracle extends a false acknowledgement with {@code acks=all} to the earlier records with {@code acks=1}. The
+     * checker reports only the former, if the earlier ones were already gone.
+     */
+    private boolean precedesLostWrite(Finding loss) {
+        return loss.kind() == AnomalyKind.LEGAL_LOSS
+                && findings.stream()
+                        .filter(finding ->
+                                finding.kind() == AnomalyKind.LOST_WRITE && classOf(finding) == CheckerAnswer.VIOLATION)
+                        .map(Finding::example)
+                        .anyMatch(lost -> lost.partition().equals(loss.example().partition())
+                                && lost.offset().orElse(-1)
+                                        > loss.example().offset().orElse(Long.MAX_VALUE));
     }
 
     /** Only the trace shows that a replica lacked a record that a cleanup later removed from all others. */
@@ -162,10 +186,12 @@ public final class RunComparison {
 
     /**
      * Returns whether the oracle can refute a violation of a kind, if it forbids no removal. It does not judge
-     * progress.
+     * progress, and judges losses after a divergence only one by one.
      */
     boolean refutes(AnomalyKind kind) {
-        boolean ofDivergence = kind == AnomalyKind.REPLICA_DIVERGENCE || kind == AnomalyKind.MISSED_TRUNCATION;
+        boolean ofDivergence = kind == AnomalyKind.REPLICA_DIVERGENCE
+                || kind == AnomalyKind.MISSED_TRUNCATION
+                || LOSSES.contains(kind);
         return kind != AnomalyKind.NO_PROGRESS && !(ofDivergence && truth.diverged());
     }
 

@@ -19,11 +19,13 @@ final class CleanupTruth {
     private final String partition;
     private final LogTree tree;
     private final ControllerDecisions metadata;
+    private final LogStarts starts;
 
-    CleanupTruth(String partition, LogTree tree, ControllerDecisions metadata) {
+    CleanupTruth(String partition, LogTree tree, ControllerDecisions metadata, LogStarts starts) {
         this.partition = partition;
         this.tree = tree;
         this.metadata = metadata;
+        this.starts = starts;
     }
 
     /** A deletion raises the log start offset, which hides records that are still in a file. */
@@ -41,12 +43,21 @@ final class CleanupTruth {
 
     /** Marks the entry of a drop, if the settings entitled the running replica to remove it. */
     void markCleaned(Drop drop) {
-        if (!drop.fromTail() && drop.entry().cleanupBy(drop.nanos()).isEmpty()) {
+        if (!drop.fromTail() && drop.entry().cleanupBy(hiddenNanos(drop)).isEmpty()) {
             retention(drop)
                     .or(() -> compaction(drop))
                     .or(() -> belowLogStart(drop))
-                    .ifPresent(truth -> mark(drop.entry(), new Removal(drop.nanos(), truth)));
+                    .ifPresent(truth -> mark(drop.entry(), new Removal(hiddenNanos(drop), truth)));
         }
+    }
+
+    /** Retention raises the log start offset before it removes the files. That counts if the entry was due by then. */
+    private long hiddenNanos(Drop drop) {
+        return starts.passedNanos(partition, drop).stream()
+                .filter(nanos -> retention(new Drop(drop.entry(), drop.node(), nanos, false, drop.remainingBytes()))
+                        .isPresent())
+                .findFirst()
+                .orElse(drop.nanos());
     }
 
     /**

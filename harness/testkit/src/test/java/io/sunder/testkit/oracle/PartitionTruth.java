@@ -36,7 +36,8 @@ final class PartitionTruth {
 
     private final List<ConsumerStep> steps = new ArrayList<>();
 
-    PartitionTruth(String partition, LogTree tree, ControllerDecisions metadata, ClientOperations clients) {
+    PartitionTruth(
+            String partition, LogTree tree, ControllerDecisions metadata, ClientOperations clients, LogStarts starts) {
         this.partition = partition;
         this.tree = tree;
         this.elections = new ElectionTruth(partition, metadata, clients.faults());
@@ -47,7 +48,7 @@ final class PartitionTruth {
                 .filter(read -> read.partition().equals(partition))
                 .forEach(this::received);
         extendToPrefixes();
-        CleanupTruth cleanup = new CleanupTruth(partition, tree, metadata);
+        CleanupTruth cleanup = new CleanupTruth(partition, tree, metadata, starts);
         clients.faults().forEach(cleanup::markDeleted);
         // A restarted broker cleans its log before it has registered.
         tree.drops().stream()

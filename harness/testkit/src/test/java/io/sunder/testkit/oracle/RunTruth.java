@@ -59,11 +59,12 @@ public record RunTruth(List<RecordFate> records, List<ConsumerStep> steps, boole
                 .collect(Collectors.groupingBy(FileChange::partition, TreeMap::new, Collectors.toList()));
         ControllerDecisions metadata = new ControllerDecisions(changes.remove(ControllerDecisions.PARTITION));
         ClientOperations clients = new ClientOperations(history);
+        LogStarts starts = new LogStarts(runDirectory);
         List<RecordFate> records = new ArrayList<>();
         List<ConsumerStep> steps = new ArrayList<>();
         List<String> diverged = new ArrayList<>();
         changes.forEach((partition, ofPartition) -> {
-            PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients);
+            PartitionTruth truth = new PartitionTruth(partition, new LogTree(ofPartition), metadata, clients, starts);
             records.addAll(truth.records());
             steps.addAll(truth.steps());
             if (truth.diverged(metadata.replicas(partition))) {
