@@ -8,12 +8,10 @@ import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
-import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
-import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -28,6 +26,7 @@ public final class GroupOrder {
     private final PartitionCheck partition;
     private final Records records;
     private final GroupProgress progress;
+    private final GroupRewinds rewinds;
     /**
      * Events in which a member resumed below the committed offset. The resulting redeliveries are not reported
      * separately.
@@ -41,6 +40,7 @@ public final class GroupOrder {
         this.partition = found.partition();
         this.records = partition.records();
         this.progress = progress;
+        this.rewinds = new GroupRewinds(partition, progress);
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -60,20 +60,6 @@ public final class GroupOrder {
             }
             report.compared(Guarantee.PROCESSING, progress.comparedCommits(), "committed offset");
         }
-    }
-
-    /** Rules on the moves between two events that took a group back to an offset or below it. */
-    static Ruling ofRewinds(
-            PartitionFindings found, GroupProgress progress, long offset, long afterEvent, long untilEvent) {
-        GroupOrder order = new GroupOrder(found, progress);
-        return Ruling.anyOf(progress.moves().stream()
-                .filter(move -> afterEvent < move.event() && move.event() <= untilEvent && move.to() <= offset)
-                .map(move -> move.hasPreviousPosition() && move.to() < move.from()
-                        ? order.rewind(move.from(), move.fromEvent(), move)
-                        : move.committed()
-                                .filter(commit -> move.to() < commit.offset())
-                                .map(commit -> order.rewind(commit.acknowledged(), commit.event(), move))
-                                .orElse(Ruling.FORBIDDEN)));
     }
 
     private void moved(Move move) {
@@ -166,7 +152,7 @@ public final class GroupOrder {
     private Ruling lostPosition(long position, long positionEvent, Move move) {
         return progress.group().autoCommits()
                 ? partition.positions().ofPosition(position, positionEvent, move.event())
-                : rewind(position, positionEvent, move);
+                : rewinds.of(position, positionEvent, move);
     }
 
     private void checkRegression(Move move, int row, boolean rebalanced) {
@@ -184,21 +170,9 @@ public final class GroupOrder {
     private void wentBack(Move move, int row, boolean consequence) {
         found.add(
                 AnomalyKind.NONMONOTONIC_POLL,
-                rewind(move.from(), move.fromEvent(), move),
+                rewinds.of(move.from(), move.fromEvent(), move),
                 consequence,
                 () -> backwards(move, row));
-    }
-
-    private Ruling rewind(long position, long positionEvent, Move move) {
-        IntList rows = records.rowsAt(move.to());
-        int row = rows.size() == 1 ? rows.getInt(0) : Records.NONE;
-        // After an aborted transaction, a member seeks to wherever it began.
-        boolean anywhere = !partition.contract().resetsToEarliest()
-                || partition.index().hasTransactions()
-                || (move.movable() && !progress.group().rebalancesRecorded());
-        return partition.rewind(
-                partition.positions().ofPosition(position, positionEvent, move.event()),
-                new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
     }
 
     private void redelivered(Move move, int row) {

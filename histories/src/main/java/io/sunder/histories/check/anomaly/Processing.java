@@ -196,8 +196,8 @@ public final class Processing {
                         .loss(transactions.invoked(earlier.transaction()), first, second)
                         .or(() -> partition.rules().commits().expiry(first, second))
                         .or(() -> partition.positions().ofPosition(earlier.to(), first, second))
-                        .or(() -> GroupOrder.ofRewinds(
-                                found, progress, partition.records().offset(row), first, second)),
+                        .or(() -> new GroupRewinds(partition, progress)
+                                .between(partition.records().offset(row), first, second)),
                 () -> found.evidence(
                         partition.records().offset(row),
                         row,

@@ -1,0 +1,44 @@
+package io.sunder.histories.check.anomaly;
+
+import io.sunder.histories.check.index.GroupProgress;
+import io.sunder.histories.check.index.GroupProgress.Move;
+import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Positions.Rewind;
+import io.sunder.histories.check.rule.Ruling;
+import it.unimi.dsi.fastutil.ints.IntList;
+
+/** Rules on the members of a group that went back because a truncation had removed their position (KIP-320). */
+final class GroupRewinds {
+    private final PartitionCheck partition;
+    private final GroupProgress progress;
+
+    GroupRewinds(PartitionCheck partition, GroupProgress progress) {
+        this.partition = partition;
+        this.progress = progress;
+    }
+
+    /** Rules on a move from the position that an event shows. */
+    Ruling of(long position, long positionEvent, Move move) {
+        IntList rows = partition.records().rowsAt(move.to());
+        int row = rows.size() == 1 ? rows.getInt(0) : Records.NONE;
+        // After an aborted transaction, a member seeks to wherever it began.
+        boolean anywhere = !partition.contract().resetsToEarliest()
+                || partition.index().hasTransactions()
+                || (move.movable() && !progress.group().rebalancesRecorded());
+        return partition.rewind(
+                partition.positions().ofPosition(position, positionEvent, move.event()),
+                new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
+    }
+
+    /** Rules on the moves between two events that took the group back to an offset or below it. */
+    Ruling between(long offset, long afterEvent, long untilEvent) {
+        return Ruling.anyOf(progress.moves().stream()
+                .filter(move -> afterEvent < move.event() && move.event() <= untilEvent && move.to() <= offset)
+                .map(move -> move.hasPreviousPosition() && move.to() < move.from()
+                        ? of(move.from(), move.fromEvent(), move)
+                        : move.committed()
+                                .filter(commit -> move.to() < commit.offset())
+                                .map(commit -> of(commit.acknowledged(), commit.event(), move))
+                                .orElse(Ruling.FORBIDDEN)));
+    }
+}
