@@ -38,6 +38,34 @@ class ProcessingTest extends HistoryCases {
 
         expectViolations(0, kind, history.formatted("observer: a 2 epoch=1 isr=2"));
         expectViolations(1, kind, history.formatted(""));
+        expectViolations(
+                1,
+                kind,
+                history.formatted("observer: a 2 epoch=1 isr=2\n2: whole poll a 0=10 | b 23 @ 3 consumed a=0..1"));
+    }
+
+    @Test
+    void aLostCommitAccountsForOneRepetition() {
+        String afterLoss = """
+                header unclean-leader-election=true
+                observer: __consumer_offsets-0 1 epoch=0 isr=1
+                observer: a 1 epoch=0 isr=1,2
+                1: send a 10 @ 0
+                1: send a 11 @ 1
+                2: whole poll a 0=10 1=11 | b 20 @ 0 consumed a=0..2
+                observer: __consumer_offsets-0 2 epoch=1 isr=2
+                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
+                3: whole poll a 1=11 | b 21 @ 2 consumed a=1..2
+                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
+                %s
+                observer: a 1 epoch=0 isr=1,2
+                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
+                """;
+        AnomalyKind kind = AnomalyKind.TWICE_PROCESSED;
+
+        expectViolations(0, kind, afterLoss.formatted("4: whole poll a 0=10 | b 22 @ 4 consumed a=0..1"));
+        expectViolations(1, kind, afterLoss.formatted("4: whole poll a 1=11 | b 22 @ 4 consumed a=1..2"));
+        expectViolations(1, kind, afterLoss.formatted("4: whole poll a 0=10 1=11 | b 22 @ 4 consumed a=0..2"));
     }
 
     @TestFactory

@@ -51,7 +51,8 @@ public final class Processing {
             for (GroupProgress progress : history.partition(partition).groups()) {
                 if (!progress.consumptions().isEmpty()) {
                     PartitionFindings found = partitions.apply(partition);
-                    processing.checkTwiceProcessed(found, progress);
+                    RepeatedProcessing.check(
+                            found, progress, processing.with(found.partition(), progress, Outcome.COMMITTED));
                     processing.lost(found, progress);
                     long continued = processing.sorted(found.partition(), progress, Outcome.COMMITTED).stream()
                             .skip(1)
@@ -158,60 +159,17 @@ public final class Processing {
                 : Outcome.UNKNOWN;
     }
 
-    private List<Consumption> sorted(PartitionCheck partition, GroupProgress progress, Outcome outcome) {
+    /** Returns the consumptions with an outcome, in the order in which their transactions completed. */
+    private List<Consumption> with(PartitionCheck partition, GroupProgress progress, Outcome outcome) {
         return progress.consumptions().stream()
                 .filter(consumption -> outcome(partition, consumption) == outcome)
-                .sorted(Comparator.comparingLong(Consumption::from))
                 .toList();
     }
 
-    private void checkTwiceProcessed(PartitionFindings found, GroupProgress progress) {
-        PartitionCheck partition = found.partition();
-        Consumption farthest = null;
-        for (Consumption consumption : sorted(partition, progress, Outcome.COMMITTED)) {
-            if (farthest != null && consumption.from() < farthest.to()) {
-                long to = Math.min(Math.min(consumption.to(), farthest.to()), progress.minNonTransactionalCommit());
-                int row = partition.records().firstBetween(consumption.from(), to, partition.records()::wasRead);
-                if (row != Records.NONE) {
-                    checkTwiceProcessed(found, progress, farthest, consumption, row);
-                }
-            }
-            farthest = farthest == null || consumption.to() > farthest.to() ? consumption : farthest;
-        }
-    }
-
-    private void checkTwiceProcessed(
-            PartitionFindings found, GroupProgress progress, Consumption one, Consumption other, int row) {
-        PartitionCheck partition = found.partition();
-        Transactions transactions = history.transactions();
-        long first = Math.min(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
-        long second = Math.max(transactions.completed(one.transaction()), transactions.completed(other.transaction()));
-        Consumption earlier = transactions.completed(one.transaction()) == first ? one : other;
-        found.addAnomaly(
-                AnomalyKind.TWICE_PROCESSED,
-                // The commit was lost or has expired, or the input was truncated and the group went back (KIP-320).
-                partition
-                        .rules()
-                        .commits()
-                        .loss(transactions.invoked(earlier.transaction()), first, second)
-                        .or(() -> partition.rules().commits().expiry(first, second))
-                        .or(() -> partition.positions().ofPosition(earlier.to(), first, second))
-                        .or(() -> new GroupRewinds(partition, progress)
-                                .between(partition.records().offset(row), first, second)),
-                () -> found.evidence(
-                        partition.records().offset(row),
-                        row,
-                        "value " + partition.value(row) + " at offset "
-                                + partition.records().offset(row) + " of " + partition.name()
-                                + " was consumed by two committed transactions of "
-                                + progress.group().describe() + ", of "
-                                + history.clients().producer(transactions.process(one.transaction()))
-                                + " and of " + history.clients().producer(transactions.process(other.transaction()))
-                                + " ("
-                                + partition.at(first)
-                                + " and " + partition.at(second) + ")",
-                        first,
-                        second));
+    private List<Consumption> sorted(PartitionCheck partition, GroupProgress progress, Outcome outcome) {
+        return with(partition, progress, outcome).stream()
+                .sorted(Comparator.comparingLong(Consumption::from))
+                .toList();
     }
 
     /** Detects lost processing. Only declared ranges show where the group continued; polls alone do not. */
