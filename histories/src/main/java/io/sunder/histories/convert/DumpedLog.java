@@ -49,9 +49,11 @@ final class DumpedLog extends ClientLog {
 
     private static final Pattern PART_OF_BATCH = Pattern.compile("lastOffset: \\d+ count: ");
 
+    /** With these lines, the tool exits without dumping the remaining files. */
+    private static final Pattern CRASH = Pattern.compile("Exception in thread \".*|" + ToolNotices.EXCEPTION);
+
     /** With these lines, the tool stops before the end of a segment. */
-    private static final Pattern FAILURE =
-            Pattern.compile("Found \\d+ invalid bytes .*|Exception in thread \".*|" + ToolNotices.EXCEPTION);
+    private static final Pattern FAILURE = Pattern.compile("Found \\d+ invalid bytes .*|" + CRASH);
 
     /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
     private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
@@ -96,6 +98,9 @@ final class DumpedLog extends ClientLog {
         /** Whether the current file has batches that are no part of a replica. */
         private boolean skipsBatches;
 
+        /** The path of the current file. */
+        private String file = "";
+
         @Override
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
@@ -112,6 +117,7 @@ final class DumpedLog extends ClientLog {
                                 + " another, put a line such as '" + DUMPING + "/data/orders-0/0.log' before them"));
             } else if (text.startsWith(DUMPING)) {
                 begun = true;
+                file = text.substring(DUMPING.length()).strip();
                 // Such a directory is no replica, and may belong to an earlier topic of the same name.
                 boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
                 skipsBatches = abandoned || text.strip().endsWith(".checkpoint");
@@ -122,6 +128,10 @@ final class DumpedLog extends ClientLog {
                             sink -> sink.note("a segment in a directory that ends in -delete or -stray was skipped"));
                 }
                 segment.ifPresent(segments::add);
+            } else if (begun && segment.isEmpty() && CRASH.matcher(text).matches()) {
+                String alarm = "the dump stops in " + file + " with '" + text + "', so later files may be missing;"
+                        + " dump only the .log files";
+                return Entry.of(Entry.UNTIMED, sink -> sink.alarm(alarm));
             } else if (segment.isEmpty()
                     && !skipsBatches
                     && PART_OF_BATCH.matcher(text).find()) {

@@ -164,6 +164,14 @@ class DumpRulesTest {
         assertEquals("valid", check(binary + failure + withoutHeader(dump().plain(1))), "a part of the payload");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"orders-0/00000000000000000000.index", "orders-0.0a1b-delete/00000000000000000000.log"})
+    void aCrashInASkippedFileHidesTheLaterSegments(String file) throws IOException {
+        String dump = twoBatches() + "Dumping /data/" + file + "\n";
+        assertEquals("valid", check(dump));
+        assertEquals("unknown", check(dump + "Exception in thread \"main\" java.util.NoSuchElementException\n"));
+    }
+
     private static String withoutHeader(DumpText dump) {
         return dump.toString().substring(dump.toString().indexOf("baseOffset"));
     }
