@@ -63,6 +63,21 @@ class BrokerLogsTest {
     }
 
     @Test
+    void zeroBytesAndOverlongLinesHideNoLaterLine() throws IOException {
+        String zeros = "\0".repeat(3 << 20);
+        BrokerLogs intact = read(file("intact.log", ELECTED + DEPOSED));
+        BrokerLogs rotated = read(file("rotated.log", zeros + ELECTED + DEPOSED));
+        assertThat(rotated.lines()).isEqualTo(intact.lines());
+        assertThat(rotated.notes()).isEmpty();
+
+        for (String damage : List.of("[2025-10-16 10:5" + zeros, "x".repeat(3 << 20) + "\n")) {
+            BrokerLogs damaged = read(file("damaged.log", ELECTED + damage + DEPOSED));
+            assertThat(damaged.lines()).isEqualTo(intact.lines());
+            assertThat(damaged.notes()).singleElement().asString().contains("damaged.log has zero bytes");
+        }
+    }
+
+    @Test
     void theLeadersAndIsrsComeFromAllFilesWithoutStaleOrRequestedOnes() throws IOException {
         BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED), file("copy.log", DEPOSED));
         assertThat(logs.start()).contains(Instant.parse("2025-10-16T09:00:00Z"));

@@ -114,7 +114,7 @@ public final class BrokerLogs {
 
     /** Returns whether a file is a log and not a history: it is empty, or one of its first lines has a timestamp. */
     public static boolean isLog(HistorySource file) {
-        try (BufferedReader in = reader(file.content())) {
+        try (BufferedReader in = new BufferedReader(reader(file.content()))) {
             List<String> first = in.lines().limit(DETECTION_LINES).toList();
             return first.isEmpty()
                     || first.stream()
@@ -126,13 +126,13 @@ public final class BrokerLogs {
     }
 
     /** Reads UTF-8, or the UTF-16 with a byte order mark that Windows PowerShell writes for {@code >}. */
-    private static BufferedReader reader(HistorySource.Content content) throws IOException {
+    private static BoundedLineReader reader(HistorySource.Content content) throws IOException {
         BOMInputStream bytes = BOMInputStream.builder()
                 .setInputStream(content.bytes())
                 .setByteOrderMarks(ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
                 .get();
         Charset charset = bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : StandardCharsets.UTF_8;
-        return new BufferedReader(new InputStreamReader(bytes, charset));
+        return new BoundedLineReader(new InputStreamReader(bytes, charset));
     }
 
     /** {@code damage} gets a clause for each reason why a part of the file was not read. */
@@ -140,7 +140,8 @@ public final class BrokerLogs {
             HistorySource file, ZoneId zone, Consumer<String> damage, Function<Stream<TimedLine>, T> action) {
         try {
             HistorySource.Content content = file.content();
-            try (BufferedReader in = reader(content)) {
+            try (BoundedLineReader text = reader(content);
+                    BufferedReader in = new BufferedReader(text)) {
                 T result = action.apply(in.lines().flatMap(line -> {
                     Optional<TimedLine> parsed = TimedLine.parse(line, zone);
                     if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
@@ -152,6 +153,10 @@ public final class BrokerLogs {
                     }
                     return parsed.stream();
                 }));
+                if (!text.isComplete()) {
+                    damage.accept(
+                            file.where() + " has zero bytes in place of text, or a line of more than 1 Mi characters");
+                }
                 content.truncation().get().ifPresent(why -> damage.accept(file.where() + " is incomplete: " + why));
                 return result;
             }

@@ -1,0 +1,62 @@
+package io.sunder.harness.cluster.evidence;
+
+import java.io.IOException;
+import java.io.Reader;
+
+/**
+ * Bounds the lines of a log, so that no file can exhaust the heap. A line is cut after {@value #MAX_LINE_CHARS}
+ * characters. A run of zero bytes, which a power loss or a rotation with {@code copytruncate} leaves, ends a line.
+ */
+final class BoundedLineReader extends Reader {
+    static final int MAX_LINE_CHARS = 1 << 20;
+
+    private final Reader in;
+    private int lineChars;
+    private boolean complete = true;
+    private boolean empty = true;
+
+    BoundedLineReader(Reader in) {
+        this.in = in;
+    }
+
+    /** Returns whether no text was cut so far, and no zero bytes took the place of text after the file's start. */
+    boolean isComplete() {
+        return complete;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+        int end = offset;
+        while (end == offset && length > 0) {
+            int count = in.read(buffer, offset, length);
+            if (count < 0) {
+                return -1;
+            }
+            for (int i = offset; i < offset + count; i++) {
+                char next = buffer[i];
+                if (next == 0) {
+                    complete &= empty;
+                    if (lineChars > 0) {
+                        buffer[end++] = '\n';
+                    }
+                    lineChars = 0;
+                } else if (next == '\n' || next == '\r') {
+                    buffer[end++] = next;
+                    lineChars = 0;
+                } else if (lineChars < MAX_LINE_CHARS) {
+                    buffer[end++] = next;
+                    lineChars++;
+                    empty = false;
+                } else {
+                    complete = false;
+                }
+            }
+        }
+        return end - offset;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}
