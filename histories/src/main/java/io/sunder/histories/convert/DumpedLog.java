@@ -38,7 +38,12 @@ final class DumpedLog extends ClientLog {
             + " producerEpoch: (?<producerEpoch>-?\\d+) partitionLeaderEpoch: (?<epoch>-?\\d+)"
             + " isTransactional: (?<transactional>true|false) isControl: (?<control>true|false)"
             + "(?<horizon> deleteHorizonMs: OptionalLong\\[)?.*? (?:CreateTime|LogAppendTime|NoTimestampType): (?<time>-?\\d+)"
-            + " .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
+            + "(?: size: \\d+ magic: (?<magic>-?\\d+))? .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
+
+    /** The tool takes a batch whose header has been zeroed for one of the message format v0. */
+    private static final Pattern UNREADABLE_BATCH =
+            Pattern.compile("offset: -?\\d+ position: \\d+ .* magic: [01] .* isvalid: false\\s*");
+
     private static final Pattern RECORD = Pattern.compile(
             "\\| offset: (?<offset>\\d+) .*?key[sS]ize: (?<keySize>-?\\d+) value[sS]ize: (?<size>-?\\d+) .*?headerKeys: \\[.*?]"
                     + "(?: endTxnMarker: (?<marker>COMMIT|ABORT).*"
@@ -67,7 +72,7 @@ final class DumpedLog extends ClientLog {
         super(
                 "kafka-dump-log",
                 "output of kafka-dump-log",
-                "kafka-dump-log.sh --print-data-log --files /data/orders-0/00000000000000000000.log");
+                "kafka-dump-log.sh --print-data-log --files /data/orders-0/00000000000000000000.log 2>&1");
     }
 
     @Override
@@ -180,6 +185,9 @@ final class DumpedLog extends ClientLog {
         private final List<LogBatch> batches = new ArrayList<>();
         private Optional<LogBatch> batch = Optional.empty();
         private long printedInBatch;
+        /** Whether the lines up to the next batch belong to one that the tool could not read. */
+        private boolean inUnreadableBatch;
+
         /** Whether the last key or payload may contain a newline, which the tool prints unescaped. */
         private boolean payloadMayContinue;
 
@@ -213,6 +221,12 @@ final class DumpedLog extends ClientLog {
                 } else {
                     alarms.add(alarm);
                 }
+            } else if (UNREADABLE_BATCH.matcher(text).matches()) {
+                alarms.add("the batch at offset " + endOffset + " of " + partition + " is damaged: '" + text + "'");
+                inUnreadableBatch = true;
+                payloadMayContinue = false;
+            } else if (inUnreadableBatch) {
+                return true;
             } else if (payloadMayContinue && !text.startsWith("| offset: ")) {
                 if (isRemark(text)) {
                     return false;
@@ -237,6 +251,7 @@ final class DumpedLog extends ClientLog {
         }
 
         private void batch(Matcher line) {
+            inUnreadableBatch = false;
             payloadMayContinue = false;
             possibleFailure = Optional.empty();
             LogBatch next = header(line);
@@ -251,6 +266,11 @@ final class DumpedLog extends ClientLog {
             if (line.group("valid").equals("false")) {
                 alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
                         + line.group("crc") + " isvalid: false'");
+            }
+            String magic = line.group("magic");
+            if (magic != null && !magic.equals("2")) { // the checksum does not cover this byte
+                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'magic: " + magic
+                        + "', which is no message format of Kafka");
             }
             keptFromOffset = endOffset;
             endOffset = Math.max(endOffset, next.lastOffset() + 1);

@@ -172,6 +172,17 @@ class DumpRulesTest {
         assertEquals("unknown", check(dump + "Exception in thread \"main\" java.util.NoSuchElementException\n"));
     }
 
+    @Test
+    void aDamagedHeaderIsNotValid() throws IOException {
+        String zeroed = """
+                offset: 2 position: 4080 NoTimestampType: -1 size: 170 magic: 0 compresscodec: none crc: 1 isvalid: false
+                | offset: 2 NoTimestampType: -1 keySize: 0 valueSize: 0 isValid: false crc: 1 key:  payload:
+                """;
+        assertEquals("unknown", check(twoBatches() + zeroed));
+        assertEquals("unknown", check(dump().record(0, "\uFFFD") + zeroed + withoutHeader(dump().plain(1))));
+        assertEquals("unknown", check(twoBatches().toString().replace("magic: 2", "magic: 3"), twoBatches()));
+    }
+
     private static String withoutHeader(DumpText dump) {
         return dump.toString().substring(dump.toString().indexOf("baseOffset"));
     }
