@@ -54,11 +54,21 @@ final class DumpedLog extends ClientLog {
 
     private static final Pattern PART_OF_BATCH = Pattern.compile("lastOffset: \\d+ count: ");
 
-    /** With these lines, the tool exits without dumping the remaining files. */
-    private static final Pattern CRASH = Pattern.compile("Exception in thread \".*|" + ToolNotices.EXCEPTION);
+    /** The tool prints a batch's line in parts, and stops within it if it cannot parse the header. */
+    private static final String UNFINISHED_BATCH =
+            "(?:baseOffset: -?\\d+ .* (?:isControl: (?:true|false)|deleteHorizonMs: \\S+?)|offset: -?\\d+)"
+                    + "(?:Exception in thread \".*|\\s*)";
 
     /** With these lines, the tool stops before the end of a segment. */
-    private static final Pattern FAILURE = Pattern.compile("Found \\d+ invalid bytes .*|" + CRASH);
+    private static final Pattern FAILURE = Pattern.compile(String.join(
+            "|", "Found \\d+ invalid bytes .*", "Exception in thread \".*", ToolNotices.EXCEPTION, UNFINISHED_BATCH));
+
+    /**
+     * The last frame of the stack trace with which the tool exits, or one of its exceptions without a stack trace.
+     * Standard error can appear anywhere in a dump.
+     */
+    private static final Pattern CRASH = Pattern.compile("at [\\w.]*kafka\\.tools\\.DumpLogSegments\\.main\\(.*"
+            + "|Exception in thread \"main\" org\\.apache\\.kafka\\.[\\w.]+(?:Corrupt|Invalid)RecordException.*");
 
     /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
     private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
@@ -103,9 +113,6 @@ final class DumpedLog extends ClientLog {
         /** Whether the current file has batches that are no part of a replica. */
         private boolean skipsBatches;
 
-        /** The path of the current file. */
-        private String file = "";
-
         @Override
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
@@ -122,7 +129,7 @@ final class DumpedLog extends ClientLog {
                                 + " another, put a line such as '" + DUMPING + "/data/orders-0/0.log' before them"));
             } else if (text.startsWith(DUMPING)) {
                 begun = true;
-                file = text.substring(DUMPING.length()).strip();
+
                 // Such a directory is no replica, and may belong to an earlier topic of the same name.
                 boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
                 skipsBatches = abandoned || text.strip().endsWith(".checkpoint");
@@ -133,10 +140,10 @@ final class DumpedLog extends ClientLog {
                             sink -> sink.note("a segment in a directory that ends in -delete or -stray was skipped"));
                 }
                 segment.ifPresent(segments::add);
-            } else if (begun && segment.isEmpty() && CRASH.matcher(text).matches()) {
-                String alarm = "the dump stops in " + file + " with '" + text + "', so later files may be missing;"
-                        + " dump only the .log files";
-                return Entry.of(Entry.UNTIMED, sink -> sink.alarm(alarm));
+            } else if (CRASH.matcher(text).matches()) {
+                return Entry.of(
+                        Entry.UNTIMED,
+                        sink -> sink.alarm("kafka-dump-log ended with an exception, so the dump is incomplete"));
             } else if (segment.isEmpty()
                     && !skipsBatches
                     && PART_OF_BATCH.matcher(text).find()) {
@@ -267,8 +274,13 @@ final class DumpedLog extends ClientLog {
                 alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
                         + line.group("crc") + " isvalid: false'");
             }
+            // The checksum covers neither the leader epoch nor the magic byte.
+            if (next.leaderEpoch() < -1) {
+                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition
+                        + " has 'partitionLeaderEpoch: " + next.leaderEpoch() + "', which is no leader epoch");
+            }
             String magic = line.group("magic");
-            if (magic != null && !magic.equals("2")) { // the checksum does not cover this byte
+            if (magic != null && !magic.equals("2")) {
                 alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'magic: " + magic
                         + "', which is no message format of Kafka");
             }

@@ -30,6 +30,11 @@ class DumpRulesTest {
     private static final String DUPLICATE = "invalid, violation 1 duplicate";
     private static final String ENDS_EARLY = "unknown, undecided 1 incomplete-isr-member";
 
+    private static final String CRASH = """
+            Exception in thread "main" java.util.NoSuchElementException
+            \tat org.apache.kafka.tools.DumpLogSegments.main(DumpLogSegments.java:120)
+            """;
+
     @TempDir
     Path folder;
 
@@ -154,6 +159,9 @@ class DumpRulesTest {
     @ValueSource(
             strings = {
                 "Found 5 invalid bytes at the end of 0.log\n",
+                "offset: 2\n",
+                "baseOffset: 2 lastOffset: 2 count: 1 isControl: false deleteHorizonMs: OptionalLong.empty\n",
+                "offset: 2Exception in thread \"main\" java.lang.IllegalArgumentException: Invalid magic\n",
                 "Exception in thread \"main\" org.apache.kafka.common.KafkaException: x\n\tat a.B.c(B.java:1)\n",
                 "org.apache.kafka.common.errors.CorruptRecordException: Found record size 0\n\tat a.B.c(B.java:1)\n"
             })
@@ -169,7 +177,16 @@ class DumpRulesTest {
     void aCrashInASkippedFileHidesTheLaterSegments(String file) throws IOException {
         String dump = twoBatches() + "Dumping /data/" + file + "\n";
         assertEquals("valid", check(dump));
-        assertEquals("unknown", check(dump + "Exception in thread \"main\" java.util.NoSuchElementException\n"));
+        assertEquals("unknown", check(dump + CRASH));
+    }
+
+    @Test
+    void aCrashCountsWhereverStandardErrorAppears() throws IOException {
+        String binary = dump().record(0, "\uFFFD").toString();
+        assertEquals("unknown", check(binary + CRASH + withoutHeader(dump().plain(1))));
+        assertEquals("unknown", check(CRASH + binary));
+        String corrupt = "Exception in thread \"main\" org.apache.kafka.common.errors.CorruptRecordException: size 0\n";
+        assertEquals("unknown", check(binary + corrupt + withoutHeader(dump().plain(1))));
     }
 
     @Test
@@ -181,6 +198,7 @@ class DumpRulesTest {
         assertEquals("unknown", check(twoBatches() + zeroed));
         assertEquals("unknown", check(dump().record(0, "\uFFFD") + zeroed + withoutHeader(dump().plain(1))));
         assertEquals("unknown", check(twoBatches().toString().replace("magic: 2", "magic: 3"), twoBatches()));
+        assertEquals("unknown", check(twoBatches().toString().replaceAll("LeaderEpoch: \\d+", "LeaderEpoch: -2")));
     }
 
     private static String withoutHeader(DumpText dump) {
