@@ -69,8 +69,12 @@ class BrokerLogsTest {
         BrokerLogs rotated = read(file("rotated.log", zeros + ELECTED + DEPOSED));
         assertThat(rotated.lines()).isEqualTo(intact.lines());
         assertThat(rotated.notes()).isEmpty();
+        assertThat(read(file("a.log", ELECTED), file("zeros.log", zeros)).headline())
+                .startsWith("parts of the logs cannot be read");
 
-        for (String damage : List.of("[2025-10-16 10:5" + zeros, "x".repeat(3 << 20) + "\n")) {
+        String cutLine = "[2025-10-16 10:59:00,000] INFO [UnifiedLog partition=stock-0, dir=/d] Truncating to offset 1";
+
+        for (String damage : List.of(cutLine + zeros, "x".repeat(3 << 20) + "\n")) {
             BrokerLogs damaged = read(file("damaged.log", ELECTED + damage + DEPOSED));
             assertThat(damaged.lines()).isEqualTo(intact.lines());
             assertThat(damaged.notes()).singleElement().asString().contains("damaged.log has zero bytes");

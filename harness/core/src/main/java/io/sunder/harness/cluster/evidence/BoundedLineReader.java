@@ -5,7 +5,7 @@ import java.io.Reader;
 
 /**
  * Bounds the lines of a log, so that no file can exhaust the heap. A line is cut after {@value #MAX_LINE_CHARS}
- * characters. A run of zero bytes, which a power loss or a rotation with {@code copytruncate} leaves, ends a line.
+ * characters. A run of zero bytes, which a power loss or a rotation with {@code copytruncate} leaves, becomes one.
  */
 final class BoundedLineReader extends Reader {
     static final int MAX_LINE_CHARS = 1 << 20;
@@ -13,15 +13,16 @@ final class BoundedLineReader extends Reader {
     private final Reader in;
     private int lineChars;
     private boolean complete = true;
-    private boolean empty = true;
+    private boolean hasText;
+    private char previous = '\n';
 
     BoundedLineReader(Reader in) {
         this.in = in;
     }
 
-    /** Returns whether no text was cut so far, and no zero bytes took the place of text after the file's start. */
+    /** Returns whether no text was cut so far, and no zero bytes took the place of text. They may precede all text. */
     boolean isComplete() {
-        return complete;
+        return complete && previous != 0;
     }
 
     @Override
@@ -34,22 +35,18 @@ final class BoundedLineReader extends Reader {
             }
             for (int i = offset; i < offset + count; i++) {
                 char next = buffer[i];
-                if (next == 0) {
-                    complete &= empty;
-                    if (lineChars > 0) {
-                        buffer[end++] = '\n';
-                    }
-                    lineChars = 0;
-                } else if (next == '\n' || next == '\r') {
+                if (next == '\n' || next == '\r') {
                     buffer[end++] = next;
                     lineChars = 0;
-                } else if (lineChars < MAX_LINE_CHARS) {
+                } else if (lineChars == MAX_LINE_CHARS) {
+                    complete = false;
+                } else if (next != 0 || previous != 0) {
                     buffer[end++] = next;
                     lineChars++;
-                    empty = false;
-                } else {
-                    complete = false;
                 }
+                complete &= next != 0 || !hasText;
+                hasText |= next != 0;
+                previous = next;
             }
         }
         return end - offset;
