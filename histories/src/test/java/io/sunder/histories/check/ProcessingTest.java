@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -44,28 +45,80 @@ class ProcessingTest extends HistoryCases {
                 history.formatted("observer: a 2 epoch=1 isr=2\n2: whole poll a 0=10 | b 23 @ 3 consumed a=0..1"));
     }
 
-    @Test
-    void aLostCommitAccountsForOneRepetition() {
-        String afterLoss = """
-                header unclean-leader-election=true
+    /** Offsets 0 and 1 have been processed, and unclean elections are allowed. */
+    private void expectRepetitions(int violations, String settings, String continuation) {
+        String observed = """
                 observer: __consumer_offsets-0 1 epoch=0 isr=1
-                observer: a 1 epoch=0 isr=1,2
+                observer: a 1 epoch=0 isr=1
+                """;
+        String history = "header unclean-leader-election=true" + settings + "\n" + observed + """
                 1: send a 10 @ 0
                 1: send a 11 @ 1
-                2: whole poll a 0=10 1=11 | b 20 @ 0 consumed a=0..2
+                2: whole poll a 0=10 | b 20 @ 0 consumed a=0..1
+                2: whole poll a 1=11 | b 21 @ 2 consumed a=1..2
+                """ + continuation;
+        String confirmed = observed.lines()
+                .map(first -> history.lines()
+                        .filter(line -> line.startsWith(first.substring(0, first.indexOf(" 1 "))))
+                        .reduce(first, (earlier, later) -> later))
+                .collect(Collectors.joining("\n", "", "\n"));
+        expectViolations(violations, AnomalyKind.TWICE_PROCESSED, history + confirmed);
+    }
+
+    private static String processes(int process, int offset, int value) {
+        return "%d: whole poll a %d=%d | b %d @ %d consumed a=%d..%d\n"
+                .formatted(process, offset, value, 20 + process, 2 * process, offset, offset + 1);
+    }
+
+    @Test
+    void aLostCommitAccountsOnlyForTheNextStepBack() {
+        String loss = """
                 observer: __consumer_offsets-0 2 epoch=1 isr=2
                 observer: __consumer_offsets-0 2 epoch=1 isr=1,2
-                3: whole poll a 1=11 | b 21 @ 2 consumed a=1..2
-                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
-                %s
-                observer: a 1 epoch=0 isr=1,2
-                observer: __consumer_offsets-0 2 epoch=1 isr=1,2
                 """;
-        AnomalyKind kind = AnomalyKind.TWICE_PROCESSED;
+        expectRepetitions(0, "", loss + processes(3, 0, 10) + processes(4, 1, 11));
+        expectRepetitions(1, "", loss + processes(3, 1, 11) + processes(4, 1, 11));
+        expectRepetitions(1, "", loss + processes(3, 1, 11) + processes(4, 0, 10));
+    }
 
-        expectViolations(0, kind, afterLoss.formatted("4: whole poll a 0=10 | b 22 @ 4 consumed a=0..1"));
-        expectViolations(1, kind, afterLoss.formatted("4: whole poll a 1=11 | b 22 @ 4 consumed a=1..2"));
-        expectViolations(1, kind, afterLoss.formatted("4: whole poll a 0=10 1=11 | b 22 @ 4 consumed a=0..2"));
+    @Test
+    void aTruncatedPositionAccountsOnlyForTheNextStepBack() {
+        String reset = """
+                observer: a 2 epoch=1 isr=2
+                observer: a 2 epoch=1 isr=1,2
+                1: send a 12 @ 1
+                7: assign-beginning a
+                7: read a 0=10 1=12
+                """ + processes(3, 0, 10) + processes(4, 1, 12);
+        expectRepetitions(0, "", reset);
+        expectRepetitions(1, "", reset + processes(5, 0, 10));
+        expectRepetitions(1, "", reset + "5: subscribe t\n" + processes(5, 0, 10));
+    }
+
+    @Test
+    void offsetsExpireOnlyAfterTheLastCommit() {
+        String retention = " offsets-retention-ms=60000";
+        String later = "@900s\n1: send a 12 @ 2\n";
+        expectRepetitions(0, retention, later + processes(3, 0, 10));
+        expectRepetitions(1, retention, later + processes(3, 2, 12) + processes(4, 0, 10));
+    }
+
+    @Test
+    void aCommitOutsideATransactionAccountsOnlyForTheNextStepBack() {
+        String rewind = "9: commits a=0\n";
+        expectRepetitions(0, "", rewind + processes(3, 0, 10) + processes(4, 1, 11));
+        expectRepetitions(0, "", "9: commits a=0 ?\n" + processes(3, 0, 10));
+        expectRepetitions(1, "", "9: commits a=0 !\n" + processes(3, 0, 10));
+        expectRepetitions(1, "", processes(3, 0, 10) + rewind);
+        expectRepetitions(1, "", rewind + processes(3, 0, 10) + processes(4, 0, 10));
+    }
+
+    @Test
+    void onlyAnEarlierCommitOutsideATransactionAccountsForAGap() {
+        String gap = SENT + FIRST + "%s\n" + processes(3, 2, 12) + "%s\n" + SOURCE;
+        expectViolations(0, AnomalyKind.LOST_PROCESSING, gap.formatted("9: commits a=2", ""));
+        expectViolations(1, AnomalyKind.LOST_PROCESSING, gap.formatted("9: commits a=2 !", ""));
+        expectViolations(1, AnomalyKind.LOST_PROCESSING, gap.formatted("", "9: commits a=3"));
     }
 
     @TestFactory

@@ -51,11 +51,15 @@ final class ProcessingReference {
             }
         }
         for (List<Consumption> group : groups.values()) {
+            List<Consumption> byCompletion = with(group, Optional.of(true));
+            for (int i = 0; i < byCompletion.size(); i++) {
+                twice(byCompletion.subList(0, i), byCompletion.get(i));
+            }
             // the stable sort keeps the order of completion for ties
             group.sort(Comparator.comparingLong(Consumption::from));
             List<Consumption> committed = with(group, Optional.of(true));
             for (int i = 0; i < committed.size(); i++) {
-                twice(committed.subList(0, i), committed.get(i));
+
                 lost(group, committed.subList(0, i), committed.get(i));
             }
         }
@@ -113,11 +117,21 @@ final class ProcessingReference {
                 .orElse(PartitionEvents.NEVER);
     }
 
+    /** Reports the first record that was read in each run of offsets which one earlier transaction consumed last. */
     private void twice(List<Consumption> before, Consumption one) {
-        story.between(one.from, one.to)
-                .filter(o -> o.wasRead() && before.stream().anyMatch(other -> other.covers(o.offset())))
-                .findFirst()
-                .ifPresent(o -> checker.addAnomaly(AnomalyKind.TWICE_PROCESSED, false, o.offset(), o.value()));
+        Optional<Consumption> reported = Optional.empty();
+        for (long offset = one.from; offset < one.to; offset++) {
+            long at = offset;
+            Optional<Consumption> last =
+                    before.stream().filter(other -> other.covers(at)).reduce((earlier, later) -> later);
+            Optional<Occurrence> read =
+                    story.between(at, at + 1).filter(Occurrence::wasRead).findFirst();
+            if (!last.equals(reported)) {
+                reported = read.isPresent() ? last : Optional.empty();
+                reported.flatMap(other -> read)
+                        .ifPresent(o -> checker.addAnomaly(AnomalyKind.TWICE_PROCESSED, false, o.offset(), o.value()));
+            }
+        }
     }
 
     private void lost(List<Consumption> group, List<Consumption> before, Consumption one) {

@@ -6,9 +6,13 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import it.unimi.dsi.fastutil.ints.IntList;
+import java.util.Optional;
 
 /** Rules on the members of a group that went back because a truncation had removed their position (KIP-320). */
 final class GroupRewinds {
+    /** The position from which a member went back, and the index of the event that shows it. */
+    private record Origin(long position, long event) {}
+
     private final PartitionCheck partition;
     private final GroupProgress progress;
 
@@ -30,15 +34,24 @@ final class GroupRewinds {
                 new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
     }
 
-    /** Rules on the moves between two events that took the group back to an offset or below it. */
-    Ruling between(long offset, long afterEvent, long untilEvent) {
+    /**
+     * Rules on the moves after a commit that took the group back to an offset or below it, from another position than
+     * the committed one.
+     */
+    Ruling after(long committed, long commitEvent, long offset, long untilEvent) {
         return Ruling.anyOf(progress.moves().stream()
-                .filter(move -> afterEvent < move.event() && move.event() <= untilEvent && move.to() <= offset)
-                .map(move -> move.hasPreviousPosition() && move.to() < move.from()
-                        ? of(move.from(), move.fromEvent(), move)
-                        : move.committed()
-                                .filter(commit -> move.to() < commit.offset())
-                                .map(commit -> of(commit.acknowledged(), commit.event(), move))
-                                .orElse(Ruling.FORBIDDEN)));
+                .filter(move -> commitEvent < move.event() && move.event() <= untilEvent && move.to() <= offset)
+                .flatMap(move -> origin(move)
+                        .filter(origin -> !origin.equals(new Origin(committed, commitEvent)))
+                        .map(origin -> of(origin.position(), origin.event(), move))
+                        .stream()));
+    }
+
+    private static Optional<Origin> origin(Move move) {
+        return move.hasPreviousPosition() && move.to() < move.from()
+                ? Optional.of(new Origin(move.from(), move.fromEvent()))
+                : move.committed()
+                        .filter(commit -> move.to() < commit.offset())
+                        .map(commit -> new Origin(commit.acknowledged(), commit.event()));
     }
 }

@@ -91,7 +91,7 @@ public final class Processing {
             before |= declared && consumption.to() <= offset;
             following |= declared && consumption.from() > offset;
         }
-        return before && following && offset >= progress.maxNonTransactionalCommit();
+        return before && following && offset >= progress.maxNonTransactionalCommit(EventIndex.NEVER);
     }
 
     /**
@@ -186,6 +186,7 @@ public final class Processing {
                     long position = reached;
                     long afterEvent = reachedAfterEvent;
                     long detectedEvent = history.transactions().completed(consumption.transaction());
+                    long skippedUntilOffset = progress.maxNonTransactionalCommit(detectedEvent);
                     Ruling reset = partition
                             .positions()
                             .ofPosition(position, detectedEvent, detectedEvent)
@@ -195,7 +196,7 @@ public final class Processing {
                                     position,
                                     consumption.from(),
                                     r -> partition.isDeliverable(r)
-                                            && records.offset(r) >= progress.maxNonTransactionalCommit()
+                                            && records.offset(r) >= skippedUntilOffset
                                             && !partition.reportedRecords().skipped(progress, records.offset(r))
                                             && !consumedBy(uncertain, records.offset(r)),
                                     r -> partition.skip(r, () -> reset, consumption.from(), Absence.by(detectedEvent)))

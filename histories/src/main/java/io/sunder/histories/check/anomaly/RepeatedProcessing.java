@@ -6,8 +6,6 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,13 +13,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Detects {@code twice-processed}. Each transaction is compared with those that last consumed the same records, because
- * a lost commit or a reset accounts for one repetition of a record, and not for those that follow it.
+ * Detects {@code twice-processed}. To repeat a record, a group must have gone back since it last committed an offset
+ * beyond that record. So a lost commit, a reset or a deliberate rewind accounts for a repetition only if it follows
+ * that commit.
  */
 final class RepeatedProcessing {
-    /** A record that an earlier transaction had consumed, and the ruling on consuming it again. */
-    private record Repetition(Consumption earlier, int row, Ruling ruling) {}
-
     private final PartitionFindings found;
     private final PartitionCheck partition;
     private final Transactions transactions;
@@ -31,6 +27,9 @@ final class RepeatedProcessing {
     private final NavigableMap<Long, Optional<Consumption>> lastConsumed =
             new TreeMap<>(Map.of(Long.MIN_VALUE, Optional.empty()));
 
+    /** By end offset, the consumptions that no later one has reached. A lower key has a later consumption. */
+    private final NavigableMap<Long, Consumption> lastReached = new TreeMap<>();
+
     private RepeatedProcessing(PartitionFindings found, GroupProgress progress) {
         this.found = found;
         this.partition = found.partition();
@@ -39,71 +38,82 @@ final class RepeatedProcessing {
     }
 
     /**
-     * Reports each transaction that repeats records once, at the first record with the strictest ruling.
+     * Reports the first record of each range that two transactions consumed.
      *
      * @param committed what the group's committed transactions consumed, in the order in which they completed
      */
     static void check(PartitionFindings found, GroupProgress progress, List<Consumption> committed) {
         RepeatedProcessing check = new RepeatedProcessing(found, progress);
-        for (Consumption later : committed) {
-            if (later.from() < later.to()) {
-                check.consume(later).stream()
-                        .max(Comparator.comparing(
-                                repetition -> repetition.ruling().answer()))
-                        .ifPresent(strictest -> check.report(later, strictest));
-            }
-        }
+        committed.stream().filter(one -> one.from() < one.to()).forEach(check::consume);
     }
 
-    /** Records a consumption, and returns the first record that it repeats of each earlier one, by offset. */
-    private List<Repetition> consume(Consumption later) {
+    private void consume(Consumption later) {
         lastConsumed.put(later.from(), lastConsumed.floorEntry(later.from()).getValue());
         lastConsumed.put(later.to(), lastConsumed.floorEntry(later.to()).getValue());
         Map<Long, Optional<Consumption>> overlaps = lastConsumed.subMap(later.from(), later.to());
         Records records = partition.records();
-        List<Repetition> repetitions = new ArrayList<>();
         overlaps.forEach((fromOffset, earlier) -> {
-            long toOffset = Math.min(lastConsumed.higherKey(fromOffset), progress.minNonTransactionalCommit());
-            int row = earlier.isEmpty() ? Records.NONE : records.firstBetween(fromOffset, toOffset, records::wasRead);
+            int row = earlier.isEmpty()
+                    ? Records.NONE
+                    : records.firstBetween(fromOffset, lastConsumed.higherKey(fromOffset), records::wasRead);
             if (row != Records.NONE) {
-                repetitions.add(new Repetition(earlier.get(), row, rule(earlier.get(), later, records.offset(row))));
+                checkRepetition(earlier.get(), later, row);
             }
         });
         overlaps.clear();
         lastConsumed.put(later.from(), Optional.of(later));
-        return repetitions;
+        lastReached.headMap(later.to()).clear();
+        lastReached.put(later.to(), later);
+    }
+
+    private void checkRepetition(Consumption earlier, Consumption later, int row) {
+        long offset = partition.records().offset(row);
+        Consumption lastBeyond = lastReached.higherEntry(offset).getValue();
+        // A concurrent transaction may have continued where the later one ended.
+        Consumption previous = completed(lastBeyond) < invoked(later) ? lastBeyond : earlier;
+        // Of two concurrent transactions, either may have written its offsets first.
+        long writtenEvent = Math.min(invoked(previous), invoked(later));
+        if (progress.minNonTransactionalCommit(writtenEvent, completed(later)) > offset) {
+            report(earlier, later, row, rule(previous, writtenEvent, offset, completed(later)));
+        }
     }
 
     /** The commit was lost or has expired, or the input was truncated and the group went back (KIP-320). */
-    private Ruling rule(Consumption earlier, Consumption later, long offset) {
-        // Of two concurrent transactions, either may have written its offsets first.
-        long writtenEvent =
-                Math.min(transactions.invoked(earlier.transaction()), transactions.invoked(later.transaction()));
-        long firstEvent = transactions.completed(earlier.transaction());
-        long secondEvent = transactions.completed(later.transaction());
+    private Ruling rule(Consumption previous, long writtenEvent, long offset, long detectedEvent) {
+        long committedEvent = completed(previous);
         return partition
                 .rules()
                 .commits()
-                .loss(writtenEvent, firstEvent, secondEvent)
-                .or(() -> partition.rules().commits().expiry(firstEvent, secondEvent))
-                .or(() -> partition.positions().ofPosition(earlier.to(), firstEvent, secondEvent))
-                .or(() -> new GroupRewinds(partition, progress).between(offset, firstEvent, secondEvent));
+                .loss(writtenEvent, committedEvent, detectedEvent)
+                .or(() -> partition.rules().commits().expiry(writtenEvent, detectedEvent))
+                .or(() -> previous.polled()
+                        ? partition.positions().ofReceivedPosition(previous.to(), committedEvent, detectedEvent)
+                        : partition.positions().ofPosition(previous.to(), committedEvent, detectedEvent))
+                .or(() -> new GroupRewinds(partition, progress)
+                        .after(previous.to(), committedEvent, offset, detectedEvent));
     }
 
-    private void report(Consumption later, Repetition repetition) {
-        int row = repetition.row();
+    private long invoked(Consumption consumption) {
+        return transactions.invoked(consumption.transaction());
+    }
+
+    private long completed(Consumption consumption) {
+        return transactions.completed(consumption.transaction());
+    }
+
+    private void report(Consumption earlier, Consumption later, int row, Ruling ruling) {
         long offset = partition.records().offset(row);
-        long firstEvent = transactions.completed(repetition.earlier().transaction());
-        long secondEvent = transactions.completed(later.transaction());
+        long firstEvent = completed(earlier);
+        long secondEvent = completed(later);
         found.addAnomaly(
                 AnomalyKind.TWICE_PROCESSED,
-                repetition.ruling(),
+                ruling,
                 () -> found.evidence(
                         offset,
                         row,
                         "value " + partition.value(row) + " at offset " + offset + " of " + partition.name()
                                 + " was consumed by two committed transactions of "
-                                + progress.group().describe() + ", of " + client(repetition.earlier()) + " and of "
+                                + progress.group().describe() + ", of " + client(earlier) + " and of "
                                 + client(later) + " (" + partition.at(firstEvent) + " and "
                                 + partition.at(secondEvent) + ")",
                         firstEvent,

@@ -3,6 +3,7 @@ package io.sunder.histories.check.index;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Tracks the committed offset of a group in one partition over time. Commits overlap and some have an unknown
@@ -156,6 +157,13 @@ public final class Commits {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the offsets of the commits that were invoked before an event, and have not completed. */
+    LongStream openBefore(long event) {
+        return candidates.stream()
+                .filter(commit -> commit.ended == OPEN && commit.invoked < event)
+                .mapToLong(Commit::offset);
     }
 
     /** Returns the highest offset of any attempted commit, or -1 if there was none. */

@@ -5,6 +5,7 @@ import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * The progress of one group in one partition: received offsets, position changes, commits and transactional
@@ -19,6 +20,7 @@ public final class GroupProgress {
     private final List<LowFetch> lowFetches = new ArrayList<>(0);
     private final List<HighFetch> highFetches = new ArrayList<>(0);
     private final List<Consumption> consumptions = new ArrayList<>();
+    private final List<PlainCommits> plainCommits = new ArrayList<>(0);
     /** For a share group, the index of the event that acknowledged each offset. */
     private final Long2LongOpenHashMap acknowledged = new Long2LongOpenHashMap(0);
 
@@ -28,8 +30,6 @@ public final class GroupProgress {
     private long lastPollEvent = Records.NONE;
     private long deliveriesAfterAck;
     private long comparedCommits;
-    private long maxNonTransactionalCommit = Records.NONE;
-    private long minNonTransactionalCommit = Long.MAX_VALUE;
 
     /**
      * A position change that may be an anomaly.
@@ -81,8 +81,26 @@ public final class GroupProgress {
      *
      * @param transaction the transaction's id in {@link Transactions}
      * @param declared true if the transaction declared the range, false if it is inferred from its polls
+     * @param polled whether the transaction's completion lists records that it polled from the partition
      */
-    public record Consumption(long from, long to, int transaction, boolean declared) {}
+    public record Consumption(long from, long to, int transaction, boolean declared, boolean polled) {}
+
+    /**
+     * The commits outside transactions that completed between two consumptions, and may have taken effect.
+     *
+     * @param consumptionsBefore the number of consumptions before them
+     */
+    private record PlainCommits(
+            int consumptionsBefore, long minOffset, long maxOffset, long firstEvent, long lastEvent) {
+        PlainCommits and(PlainCommits later) {
+            return new PlainCommits(
+                    consumptionsBefore,
+                    Math.min(minOffset, later.minOffset),
+                    Math.max(maxOffset, later.maxOffset),
+                    Math.min(firstEvent, later.firstEvent),
+                    later.lastEvent);
+        }
+    }
 
     /**
      * A record that a share group delivered again after a member had acknowledged it.
@@ -199,21 +217,36 @@ public final class GroupProgress {
         return redeliveriesAfterAck;
     }
 
-    void committing(long offset) {
-        maxNonTransactionalCommit = Math.max(maxNonTransactionalCommit, offset);
-        minNonTransactionalCommit = Math.min(minNonTransactionalCommit, offset);
-    }
-
-    /** Returns the highest offset committed outside a transaction, or {@link Records#NONE}. */
-    public long maxNonTransactionalCommit() {
-        return maxNonTransactionalCommit;
+    /** Records a commit outside a transaction that has not failed. */
+    void committedOutsideTransaction(long offset, long invokedEvent, long completedEvent) {
+        PlainCommits commit = new PlainCommits(consumptions.size(), offset, offset, invokedEvent, completedEvent);
+        int last = plainCommits.size() - 1;
+        if (last >= 0 && plainCommits.get(last).consumptionsBefore == consumptions.size()) {
+            plainCommits.set(last, plainCommits.get(last).and(commit));
+        } else {
+            plainCommits.add(commit);
+        }
     }
 
     /**
-     * Returns the lowest offset committed outside a transaction, or {@link Long#MAX_VALUE}. Such a commit may be a
-     * deliberate rewind.
+     * Returns the highest offset that may have been committed outside a transaction before an event, or
+     * {@link Records#NONE}. Such a commit may be a deliberate skip.
      */
-    public long minNonTransactionalCommit() {
-        return minNonTransactionalCommit;
+    public long maxNonTransactionalCommit(long untilEvent) {
+        LongStream completed = plainCommits.stream()
+                .filter(plain -> plain.firstEvent < untilEvent)
+                .mapToLong(PlainCommits::maxOffset);
+        return LongStream.concat(completed, commits.openBefore(untilEvent)).reduce(Records.NONE, Math::max);
+    }
+
+    /**
+     * Returns the lowest offset that may have been committed outside a transaction between two events, or
+     * {@link Long#MAX_VALUE}. Such a commit may be a deliberate rewind.
+     */
+    public long minNonTransactionalCommit(long afterEvent, long untilEvent) {
+        LongStream completed = plainCommits.stream()
+                .filter(plain -> plain.lastEvent > afterEvent && plain.firstEvent < untilEvent)
+                .mapToLong(PlainCommits::minOffset);
+        return LongStream.concat(completed, commits.openBefore(untilEvent)).reduce(Long.MAX_VALUE, Math::min);
     }
 }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the consumer groups and share groups of a history. Follows each member's position in each partition, and
@@ -187,7 +188,7 @@ public final class Groups {
         ObservedGroup group = groupOf(event);
         group.commits = true;
         for (int i = 0; i < event.partitionCount(); i++) {
-            progress(group, event.partition(i)).committing(event.endOffset(i));
+
             progress(group, event.partition(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
             operation.note(event.partition(i), Records.NONE, event.endOffset(i));
         }
@@ -198,7 +199,11 @@ public final class Groups {
         ObservedGroup group = groupOf(event);
         for (int note = 0; note < operation.notes(); note++) {
             int partition = operation.partition(note);
-            Commits commits = progress(group, partition).commits();
+            GroupProgress progress = progress(group, partition);
+            if (event.type() != EventType.FAIL) {
+                progress.committedOutsideTransaction(operation.mark(note), operation.invokeIndex(), event.index());
+            }
+            Commits commits = progress.commits();
             switch (event.type()) {
                 case OK -> {
                     commits.acknowledged(event.process(), operation.mark(note), operation.invokeIndex(), event.index());
@@ -274,7 +279,8 @@ public final class Groups {
         for (int range = 0; range < event.ranges(); range++) {
             GroupProgress progress = progress(group, event.rangePartition(range));
             long end = event.rangeEnd(range);
-            progress.consumptions().add(new Consumption(event.rangeStart(range), end, transaction, true));
+            boolean polled = hasPolled(event, event.rangePartition(range));
+            progress.consumptions().add(new Consumption(event.rangeStart(range), end, transaction, true, polled));
             if (event.type() == EventType.OK) {
                 progress.commits().acknowledged(event.process(), end, operation.invokeIndex(), event.index());
             } else if (event.type() == EventType.INFO) {
@@ -282,6 +288,12 @@ public final class Groups {
                 progress.commits().outcomeUnknown(event.process(), event.index());
             }
         }
+    }
+
+    private static boolean hasPolled(Event event, int partition) {
+        return IntStream.range(0, event.groups())
+                .anyMatch(group ->
+                        event.groupPartition(group) == partition && event.groupStart(group) < event.groupEnd(group));
     }
 
     private void processed(ObservedGroup group, Event event, int polled, int transaction) {
@@ -292,7 +304,7 @@ public final class Groups {
             long to = event.recordOffset(end - 1) + 1;
             progress(group, event.groupPartition(polled))
                     .consumptions()
-                    .add(new Consumption(from, to, transaction, false));
+                    .add(new Consumption(from, to, transaction, false, true));
         }
     }
 

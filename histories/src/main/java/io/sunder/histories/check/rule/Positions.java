@@ -46,12 +46,17 @@ public final class Positions {
         return ofPosition(position, positionEvent, polled ? positionEvent : EventIndex.NONE, detectedEvent);
     }
 
+    /** Rules on a position whose last record the event {@code pollEvent} lists; see {@link #ofPosition}. */
+    public Ruling ofReceivedPosition(long position, long pollEvent, long detectedEvent) {
+        return ofPosition(position, pollEvent, pollEvent, detectedEvent);
+    }
+
     /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
     public Ruling ofPolledPosition(long process, long position, long pollEvent, long detectedEvent) {
         boolean startedInNewLog = truncations.lossy().stream()
                 .allMatch(truncation ->
                         partition.history().fetchedAfterEvent(process, pollEvent) > truncation.readableUntilEvent());
-        return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
+        return startedInNewLog ? Ruling.FORBIDDEN : ofReceivedPosition(position, pollEvent, detectedEvent);
     }
 
     private Ruling ofPosition(long position, long positionEvent, long readSinceEvent, long detectedEvent) {
