@@ -5,7 +5,8 @@ import java.io.Reader;
 
 /**
  * Bounds the lines of a log, so that no file can exhaust the heap. A line is cut after {@value #MAX_LINE_CHARS}
- * characters. A run of zero bytes, which a power loss or a rotation with {@code copytruncate} leaves, becomes one.
+ * characters. A power loss or a rotation with {@code copytruncate} leaves a run of zero bytes, which is shortened to a
+ * single one.
  */
 final class BoundedLineReader extends Reader {
     static final int MAX_LINE_CHARS = 1 << 20;
