@@ -1,22 +1,11 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.convert.merge.DumpedReplica;
-import io.sunder.histories.convert.merge.DumpedReplica.Content;
-import io.sunder.histories.convert.merge.DumpedReplica.DumpedRecord;
-import io.sunder.histories.convert.merge.DumpedReplica.Epoch;
-import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.convert.merge.ImportNotes;
 import io.sunder.histories.history.MalformedEventException;
-import io.sunder.histories.history.event.LogBatch;
-import io.sunder.histories.history.event.TransactionEntry;
-import io.sunder.histories.history.read.ValueIds;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,36 +21,7 @@ final class DumpedLog extends ClientLog {
             Pattern.compile("Dumping .*(?:\\d{20}\\.(?!log$)[\\w.]+|checkpoint|metadata)");
     private static final Pattern ABANDONED_DIRECTORY =
             Pattern.compile("Dumping .*-\\d+\\.\\w+-(?:delete|stray)[/\\\\][^/\\\\]*");
-    private static final Pattern START = Pattern.compile("(?:Log s|S)tarting offset: (\\d+)");
-    private static final Pattern BATCH = Pattern.compile("baseOffset: (?<first>\\d+) lastOffset: (?<last>\\d+)"
-            + " count: (?<count>\\d+) baseSequence: (?<sequence>-?\\d+) .*?producerId: (?<producer>-?\\d+)"
-            + " producerEpoch: (?<producerEpoch>-?\\d+) partitionLeaderEpoch: (?<epoch>-?\\d+)"
-            + " isTransactional: (?<transactional>true|false) isControl: (?<control>true|false)"
-            + "(?<horizon> deleteHorizonMs: OptionalLong\\[)?.*? (?:CreateTime|LogAppendTime|NoTimestampType): (?<time>-?\\d+)"
-            + "(?: size: \\d+ magic: (?<magic>-?\\d+))? .*?crc: (?<crc>\\d+) isvalid: (?<valid>true|false).*");
-
-    /** The tool takes a batch whose header has been zeroed for one of the message format v0. */
-    private static final Pattern UNREADABLE_BATCH =
-            Pattern.compile("offset: -?\\d+ position: \\d+ .* magic: [01] .* isvalid: false\\s*");
-
-    private static final Pattern RECORD = Pattern.compile(
-            "\\| offset: (?<offset>\\d+) .*?key[sS]ize: (?<keySize>-?\\d+) value[sS]ize: (?<size>-?\\d+) .*?headerKeys: \\[.*?]"
-                    + "(?: endTxnMarker: (?<marker>COMMIT|ABORT).*"
-                    + "|(?: key: (?<key>.*?))?(?: payload: ?(?<payload>.*))?| .*)",
-            Pattern.DOTALL);
-    private static final Pattern REMARK = Pattern.compile("Non-consecutive offsets in .*|-?\\d+ is followed by \\d+"
-            + "|Ignoring unknown file .*|\\[?(?:\\.\\.\\.|\\x{2026})]?\\s*");
-
     private static final Pattern PART_OF_BATCH = Pattern.compile("lastOffset: \\d+ count: ");
-
-    /** The tool prints a batch's line in parts, and stops within it if it cannot parse the header. */
-    private static final String UNFINISHED_BATCH =
-            "(?:baseOffset: -?\\d+ .* (?:isControl: (?:true|false)|deleteHorizonMs: \\S+?)|offset: -?\\d+)"
-                    + "(?:Exception in thread \".*|\\s*)";
-
-    /** With these lines, the tool stops before the end of a segment. */
-    private static final Pattern FAILURE = Pattern.compile(String.join(
-            "|", "Found \\d+ invalid bytes .*", "Exception in thread \".*", ToolNotices.EXCEPTION, UNFINISHED_BATCH));
 
     /**
      * The last frame of the stack trace with which the tool exits, or one of its exceptions without a stack trace.
@@ -70,13 +30,8 @@ final class DumpedLog extends ClientLog {
     private static final Pattern CRASH = Pattern.compile("at [\\w.]*kafka\\.tools\\.DumpLogSegments\\.main\\(.*"
             + "|Exception in thread \"main\" org\\.apache\\.kafka\\.[\\w.]+(?:Corrupt|Invalid)RecordException.*");
 
-    /** The tool prints a replacement for bytes that are not UTF-8; in an ASCII locale, that is a question mark. */
-    private static final Pattern UNDECODABLE = Pattern.compile("\\x{FFFD}|\\x00[^\\x00?]*\\?");
-
     /** The partition of pasted lines, which do not name theirs. */
     private static final String EXCERPT = "excerpt-0";
-
-    private static final int MAX_RECORDS = 5_000_000;
 
     DumpedLog() {
         super(
@@ -90,9 +45,11 @@ final class DumpedLog extends ClientLog {
         List<String> lines = firstLines.stream().map(String::strip).toList();
         boolean hasHeader = lines.stream().anyMatch(line -> line.startsWith(DUMPING))
                 && lines.stream()
-                        .anyMatch(line -> START.matcher(line).matches()
+                        .anyMatch(line -> DumpedSegment.START.matcher(line).matches()
                                 || OTHER_FILE.matcher(line).matches());
-        return hasHeader || lines.stream().anyMatch(line -> BATCH.matcher(line).matches());
+        return hasHeader
+                || lines.stream()
+                        .anyMatch(line -> DumpedSegment.BATCH.matcher(line).matches());
     }
 
     @Override
@@ -100,14 +57,10 @@ final class DumpedLog extends ClientLog {
         return new Dump();
     }
 
-    private static boolean isRemark(String text) {
-        return REMARK.matcher(text).matches() || ToolNotices.matches(text);
-    }
-
     /** Splits a dump into the sections of its files. Other files are skipped, and so is other text before the first. */
     private static final class Dump implements Reader {
-        private final List<Segment> segments = new ArrayList<>();
-        private Optional<Segment> segment = Optional.empty();
+        private final List<DumpedSegment> segments = new ArrayList<>();
+        private Optional<DumpedSegment> segment = Optional.empty();
         private boolean begun;
 
         /** Whether the current file has batches that are no part of a replica. */
@@ -117,10 +70,10 @@ final class DumpedLog extends ClientLog {
         public Optional<Entry> read(String line) {
             String text = line.stripLeading();
             if (!begun
-                    && (BATCH.matcher(text).matches()
-                            || START.matcher(text.strip()).matches())) {
+                    && (DumpedSegment.BATCH.matcher(text).matches()
+                            || DumpedSegment.START.matcher(text.strip()).matches())) {
                 begun = true;
-                segment = Optional.of(new Segment("", EXCERPT));
+                segment = Optional.of(new DumpedSegment("", EXCERPT));
                 segments.add(segment.get());
                 segment.get().read(text);
                 return Entry.of(
@@ -129,7 +82,6 @@ final class DumpedLog extends ClientLog {
                                 + " another, put a line such as '" + DUMPING + "/data/orders-0/0.log' before them"));
             } else if (text.startsWith(DUMPING)) {
                 begun = true;
-
                 // Such a directory is no replica, and may belong to an earlier topic of the same name.
                 boolean abandoned = ABANDONED_DIRECTORY.matcher(text.strip()).matches();
                 skipsBatches = abandoned || text.strip().endsWith(".checkpoint");
@@ -151,7 +103,7 @@ final class DumpedLog extends ClientLog {
                         + " starts with baseOffset, in the dump of a .log file; found '" + ImportNotes.excerpt(text)
                         + "'");
             } else if (segment.isEmpty() || !segment.get().read(text)) {
-                if (segment.isPresent() && !isRemark(text) && !ToolNotices.matches(line)) {
+                if (segment.isPresent() && !DumpedSegment.isRemark(text) && !ToolNotices.matches(line)) {
                     throw new MalformedEventException("is not a kafka-dump-log line: expected a batch with baseOffset,"
                             + " or a record, after a line '" + DUMPING + "...'; found '" + ImportNotes.excerpt(text)
                             + "'");
@@ -161,10 +113,10 @@ final class DumpedLog extends ClientLog {
             return Entry.of(Entry.UNTIMED, sink -> {}); // the segments are reported at the end of the file
         }
 
-        private static Optional<Segment> startSection(String text) {
+        private static Optional<DumpedSegment> startSection(String text) {
             Matcher path = SEGMENT.matcher(text);
             if (path.matches()) {
-                return Optional.of(new Segment(Objects.requireNonNullElse(path.group(1), ""), path.group(2)));
+                return Optional.of(new DumpedSegment(Objects.requireNonNullElse(path.group(1), ""), path.group(2)));
             }
             if (!OTHER_FILE.matcher(text).matches()) {
                 throw new MalformedEventException("names no partition: dump the file by a path that has the partition's"
@@ -176,238 +128,6 @@ final class DumpedLog extends ClientLog {
         @Override
         public Optional<Entry> end() {
             return Entry.of(Entry.LAST, sink -> segments.forEach(dumped -> dumped.report(sink)));
-        }
-    }
-
-    /** Parses the section of one segment file. */
-    private static final class Segment {
-        private final String logDirectory;
-        private final String partition;
-        private final List<DumpedRecord> records = new ArrayList<>();
-        private final List<Epoch> epochs = new ArrayList<>();
-        private final List<TransactionEntry> transactions = new ArrayList<>();
-        private final List<String> alarms = new ArrayList<>();
-        private OptionalLong startOffset = OptionalLong.empty();
-        private long endOffset;
-        private final List<LogBatch> batches = new ArrayList<>();
-        private Optional<LogBatch> batch = Optional.empty();
-        private long printedInBatch;
-        /** Whether the lines up to the next batch belong to one that the tool could not read. */
-        private boolean inUnreadableBatch;
-
-        /** Whether the last key or payload may contain a newline, which the tool prints unescaped. */
-        private boolean payloadMayContinue;
-
-        /** A line within a key or payload that reads like a failure. It is one unless the dump goes on. */
-        private Optional<String> possibleFailure = Optional.empty();
-
-        /** The offset after the last record that has a line of its own, or 0 if there is none. */
-        private long printedEndOffset;
-
-        /** The end offset before the current batch. If the offsets go back, only the first record at each is kept. */
-        private long keptFromOffset;
-
-        Segment(String logDirectory, String partition) {
-            this.logDirectory = logDirectory;
-            this.partition = partition;
-        }
-
-        /** Returns whether the line describes the segment. */
-        boolean read(String text) {
-            Matcher start = START.matcher(text.stripTrailing());
-            Matcher next = BATCH.matcher(text);
-            if (start.matches() && startOffset.isEmpty()) {
-                endOffset = Long.parseLong(start.group(1));
-                startOffset = OptionalLong.of(endOffset);
-            } else if (next.matches()) {
-                batch(next);
-            } else if (FAILURE.matcher(text).matches()) {
-                String alarm = "the dump of " + partition + " stops at offset " + endOffset + " with '" + text + "'";
-                if (payloadMayContinue) {
-                    possibleFailure = Optional.of(alarm);
-                } else {
-                    alarms.add(alarm);
-                }
-            } else if (UNREADABLE_BATCH.matcher(text).matches()) {
-                alarms.add("the batch at offset " + endOffset + " of " + partition + " is damaged: '" + text + "'");
-                inUnreadableBatch = true;
-                payloadMayContinue = false;
-            } else if (inUnreadableBatch) {
-                return true;
-            } else if (payloadMayContinue && !text.startsWith("| offset: ")) {
-                if (isRemark(text)) {
-                    return false;
-                }
-                continuePayload(text);
-            } else if (text.startsWith("|") && batch.isPresent()) {
-                record(text, batch.get());
-            } else {
-                return false;
-            }
-            return true;
-        }
-
-        private void continuePayload(String text) {
-            if (possibleFailure.isEmpty()
-                    && printedEndOffset > keptFromOffset
-                    && records.get(records.size() - 1).content() == Content.BINARY) {
-                DumpedRecord last = records.remove(records.size() - 1);
-                records.add(
-                        new DumpedRecord(last.offset(), last.value() + "\n" + text, last.content(), last.recordKey()));
-            }
-        }
-
-        private void batch(Matcher line) {
-            inUnreadableBatch = false;
-            payloadMayContinue = false;
-            possibleFailure = Optional.empty();
-            LogBatch next = header(line);
-            if (startOffset.isEmpty()) { // an excerpt
-                endOffset = next.firstOffset();
-                startOffset = OptionalLong.of(endOffset);
-            }
-            endBatch();
-            if (next.leaderEpoch() >= 0 && next.lastOffset() >= endOffset) {
-                DumpedReplica.addIfNew(epochs, new Epoch(next.leaderEpoch(), Math.max(endOffset, next.firstOffset())));
-            }
-            if (line.group("valid").equals("false")) {
-                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'crc: "
-                        + line.group("crc") + " isvalid: false'");
-            }
-            // The checksum covers neither the leader epoch nor the magic byte.
-            if (next.leaderEpoch() < -1) {
-                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition
-                        + " has 'partitionLeaderEpoch: " + next.leaderEpoch() + "', which is no leader epoch");
-            }
-            String magic = line.group("magic");
-            if (magic != null && !magic.equals("2")) {
-                alarms.add("the batch at offset " + next.firstOffset() + " of " + partition + " has 'magic: " + magic
-                        + "', which is no message format of Kafka");
-            }
-            keptFromOffset = endOffset;
-            endOffset = Math.max(endOffset, next.lastOffset() + 1);
-            batches.add(next);
-            batch = Optional.of(next);
-            printedInBatch = 0;
-        }
-
-        private static LogBatch header(Matcher line) {
-            ToLongFunction<String> number = group -> Long.parseLong(line.group(group));
-            long offsets = number.applyAsLong("last") - number.applyAsLong("first") + 1;
-            if (offsets < 1 || offsets > Integer.MAX_VALUE) {
-                throw new MalformedEventException(
-                        "a batch cannot span the offsets " + line.group("first") + " to " + line.group("last"));
-            }
-            boolean rewritten = line.group("horizon") != null || number.applyAsLong("count") < offsets;
-            LogBatch.Type ofRecords =
-                    line.group("transactional").equals("true") ? LogBatch.Type.TRANSACTIONAL : LogBatch.Type.DATA;
-            return new LogBatch(
-                    number.applyAsLong("first"),
-                    number.applyAsLong("last"),
-                    number.applyAsLong("epoch"),
-                    number.applyAsLong("count"),
-                    number.applyAsLong("producer"),
-                    number.applyAsLong("producerEpoch"),
-                    number.applyAsLong("sequence"),
-                    number.applyAsLong("time"),
-                    rewritten ? LogBatch.REWRITTEN : number.applyAsLong("crc"),
-                    line.group("control").equals("true") ? LogBatch.Type.CONTROL : ofRecords);
-        }
-
-        private void record(String text, LogBatch in) {
-            Matcher line = RECORD.matcher(text);
-            if (!line.matches()) {
-                throw new MalformedEventException("is not a kafka-dump-log record: expected its offset, valueSize and"
-                        + " headerKeys; dump it without --skip-record-metadata");
-            }
-            long offset = Long.parseLong(line.group("offset"));
-            if (offset < (printedInBatch == 0 ? in.firstOffset() : printedEndOffset) || offset > in.lastOffset()) {
-                throw new MalformedEventException("offset " + offset + " is out of order in the batch from offset "
-                        + in.firstOffset() + " to " + in.lastOffset());
-            }
-            printedInBatch++;
-            possibleFailure = Optional.empty();
-            payloadMayContinue = false;
-            printedEndOffset = offset + 1;
-            if (in.type() != LogBatch.Type.CONTROL) {
-                add(content(line, offset, in), in);
-            } else if (line.group("marker") != null && offset >= keptFromOffset) {
-                transactions.add(new TransactionEntry(
-                        offset, in.producerId(), TransactionEntry.Type.valueOf(line.group("marker"))));
-            }
-        }
-
-        /** A key that is not printed exactly counts as unknown, because different keys may look the same. */
-        private DumpedRecord content(Matcher line, long offset, LogBatch in) {
-            String key = line.group("key");
-            String payload = line.group("payload");
-            boolean tombstone = line.group("size").equals("-1");
-            boolean keyMayContinue =
-                    key != null && payload == null && (!tombstone || isInexact(key, line.group("keySize")));
-            String recordKey =
-                    key == null || keyMayContinue || UNDECODABLE.matcher(key).find() ? "" : key;
-            payloadMayContinue = keyMayContinue || (payload != null && isInexact(payload, line.group("size")));
-            if (tombstone) {
-                return new DumpedRecord(offset, ValueIds.tombstone(offset), Content.PAYLOAD, recordKey);
-            }
-            if (payload == null && !keyMayContinue) {
-                return new DumpedRecord(offset, checksum(in, offset), Content.CHECKSUM, recordKey);
-            }
-            return new DumpedRecord(
-                    offset,
-                    Objects.requireNonNullElse(payload, key),
-                    payloadMayContinue ? Content.BINARY : Content.PAYLOAD,
-                    recordKey);
-        }
-
-        private static boolean isInexact(String printed, String size) {
-            return UNDECODABLE.matcher(printed).find()
-                    || printed.getBytes(StandardCharsets.UTF_8).length < Long.parseLong(size);
-        }
-
-        private static String checksum(LogBatch batch, long offset) {
-            return "crc " + batch.checksum() + "/" + (offset - batch.firstOffset());
-        }
-
-        /** The dump does not show which records of a compacted batch remain, so only its last offset is used. */
-        private void endBatch() {
-            batch.filter(last -> printedInBatch == 0 && last.records() > 0).ifPresent(last -> {
-                long first = last.offsets() == last.records() ? last.firstOffset() : last.lastOffset();
-                Content content = last.type() == LogBatch.Type.CONTROL ? Content.MARKER_CHECKSUM : Content.CHECKSUM;
-                for (long offset = Math.max(first, keptFromOffset); offset <= last.lastOffset(); offset++) {
-                    add(new DumpedRecord(offset, checksum(last, offset), content, ""), last);
-                }
-            });
-            batch = Optional.empty();
-        }
-
-        private void add(DumpedRecord record, LogBatch in) {
-            if (record.offset() < keptFromOffset) {
-                return;
-            }
-            if (records.size() == MAX_RECORDS) {
-                throw new MalformedEventException("the segment has more than " + MAX_RECORDS + " records");
-            }
-            records.add(record);
-            if (in.type() != LogBatch.Type.DATA && in.producerId() >= 0) {
-                transactions.add(new TransactionEntry(record.offset(), in.producerId(), TransactionEntry.Type.RECORD));
-            }
-        }
-
-        void report(ImportListener sink) {
-            if (printedEndOffset > 0
-                    && batch.isPresent()
-                    && printedInBatch < batch.get().records()) {
-                endOffset = Math.max(
-                        keptFromOffset, printedInBatch == 0 ? batch.get().firstOffset() : printedEndOffset);
-                batch = Optional.empty();
-                sink.note(partition + ": a dump ends within a batch, at offset " + endOffset);
-            }
-            endBatch();
-            alarms.forEach(sink::alarm);
-            possibleFailure.ifPresent(sink::alarm);
-            startOffset.ifPresent(start -> sink.segment(new DumpedReplica(
-                    logDirectory, partition, start, endOffset, records, epochs, transactions, batches)));
         }
     }
 }

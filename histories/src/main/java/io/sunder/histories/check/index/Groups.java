@@ -188,7 +188,6 @@ public final class Groups {
         ObservedGroup group = groupOf(event);
         group.commits = true;
         for (int i = 0; i < event.partitionCount(); i++) {
-
             progress(group, event.partition(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
             operation.note(event.partition(i), Records.NONE, event.endOffset(i));
         }
