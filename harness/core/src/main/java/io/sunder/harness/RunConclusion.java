@@ -76,9 +76,6 @@ final class RunConclusion {
      */
     RunResult conclude(CheckedHistory checked, Consumer<RunResult> onVerdict) {
         saveVerdict(checked.verdict());
-        long durationMs = checked.history().times().lastTime() / 1_000_000;
-        run.saveEvidence(
-                "the duration", () -> RunDirectory.write(directory.timing(), "{\"duration-ms\":" + durationMs + "}\n"));
         FollowUp followUp = followUp();
         if (followUp != FollowUp.NONE) {
             condense(checked.verdict().findings()); // signatures need the dumps

@@ -1,12 +1,11 @@
 package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sunder.harness.search.summary.StoreServer;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("browser")
 class AccessibilityIT {
     private Browser browser;
-    private StoreServer server;
+    private Path store;
 
     @BeforeAll
     void runACampaign(@TempDir Path folder) throws IOException, InterruptedException {
@@ -43,55 +42,37 @@ class AccessibilityIT {
                 "--seeds=1",
                 "--keep-all");
         assertThat(ended.output()).contains("FAILED");
-        server = new StoreServer(folder.resolve("store"), 0);
+        store = folder.resolve("store");
     }
 
     @AfterAll
     void close() {
-        if (server != null) {
-            server.close();
-        }
         if (browser != null) {
             browser.close();
         }
     }
 
-    private void openOverview(int width) {
-        browser.screen(width, "light");
-        browser.driver.get("about:blank");
-        browser.driver.get(server.address().toString());
-        browser.awaitDrawn();
+    /** Returns a file of the campaign whose path matches a glob. */
+    private Path find(String glob) throws IOException {
+        try (Stream<Path> files = Files.walk(store)) {
+            return files.filter(store.getFileSystem().getPathMatcher("glob:" + glob)::matches)
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     @ParameterizedTest
     @CsvSource({"kafka-missed-epoch, 1366", "acks-1-leader-lost, 390"})
-    void aReport(String scenario, int width) {
-        openOverview(width);
-        browser.driver.get(browser.one("[data-scenario=" + scenario + "] a").getDomProperty("href"));
-        browser.awaitDrawn();
+    void aReport(String scenario, int width) throws IOException {
+        browser.screen(width, "light");
+        browser.open(find("**/" + scenario + "/*/report.html"));
         assertThat(browser.accessibilityViolations(width)).isEmpty();
     }
 
     @Test
-    void theSummary() {
-        openOverview(1366);
-        browser.driver.get(browser.one("#campaigns a").getDomProperty("href"));
+    void theSummary() throws IOException {
+        browser.driver.get(find("**/summary.html").toUri().toString());
         assertThat(browser.text("h1")).startsWith("FAILED");
-        assertThat(browser.accessibilityViolations(1366)).isEmpty();
-    }
-
-    @Test
-    void theOverview() {
-        openOverview(1366);
-        assertThat(browser.accessibilityViolations(1366)).isEmpty();
-    }
-
-    @Test
-    void theComparison() {
-        openOverview(1366);
-        Stream.of(0, 1).forEach(row -> browser.all("#runs input").get(row).click());
-        browser.one("#compare button").click();
-        await().pollInSameThread().until(() -> !browser.all(".sides").isEmpty());
         assertThat(browser.accessibilityViolations(1366)).isEmpty();
     }
 }

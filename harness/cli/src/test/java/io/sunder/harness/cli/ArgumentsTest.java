@@ -116,7 +116,6 @@ class ArgumentsTest {
             check a.jsonl scenario quickstart     | 'scenario' is a subcommand and must directly follow 'check'
             report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
             runn                                  | did you mean 'sunder run'?
-            serve                                 | did you mean 'sunder report serve'?
             opne latest                           | did you mean 'sunder report open'?
             run app.yaml --crash-points           | did you mean 'sunder crash-points'?
             run --sead 3                          | --seed

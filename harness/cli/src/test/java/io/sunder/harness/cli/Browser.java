@@ -37,7 +37,7 @@ final class Browser implements AutoCloseable {
                         "--disable-gpu",
                         "--disable-dev-shm-usage",
                         "--no-proxy-server",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost");
+                        "--host-resolver-rules=MAP * ~NOTFOUND");
         if (System.getProperty("user.name").equals("root")) {
             options.addArguments("--no-sandbox");
         }
@@ -137,8 +137,7 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs or
-     * views.
+     * Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs.
      */
     List<String> accessibilityViolations(int width) {
         driver.executeScript(HtmlTemplates.resource("/axe.min.js"));
@@ -152,7 +151,7 @@ final class Browser implements AutoCloseable {
                       for (const tab of tabs.length ? tabs : [undefined]) {
                         tab?.click();
                         document.querySelectorAll('details').forEach(part => part.open = true);
-                        const {violations} = await axe.run({resultTypes: ['violations'], iframes: false});
+                        const {violations} = await axe.run({resultTypes: ['violations']});
                         violations.forEach(({id, nodes}) => found.push(`${tab?.id ?? ''} ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`));
                       }
                       return found;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sunder.harness.ReportFile;
-import io.sunder.harness.search.summary.StoreServer;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,24 +39,16 @@ class RunReportIT {
     private Path folder;
     private Path run;
     private Browser browser;
-    private StoreServer server;
     private String output;
     private long firstLost;
 
     @BeforeAll
-    void loseRecordsWhileTheStoreIsWatched(@TempDir Path directory) throws IOException, InterruptedException {
+    void loseRecords(@TempDir Path directory) throws IOException, InterruptedException {
         folder = directory;
         browser = new Browser();
-        server = new StoreServer(Files.createDirectory(folder.resolve("store")), 0);
-        browser.driver.get(server.address() + "live");
-        try (SunderProcess sunder =
-                SunderProcess.start(folder, "run", "defect-kip-101", "--defect", "KIP-101", "--verbose")) {
-            await().atMost(LIMIT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .ignoreExceptions()
-                    .until(() -> browser.text("pre").contains("kill broker-1"));
-            output = sunder.await(LIMIT).output();
-        }
+        output = SunderProcess.run(
+                        folder, LIMIT.multipliedBy(2), "run", "defect-kip-101", "--defect", "KIP-101", "--verbose")
+                .output();
         run = folder.resolve("store/latest").toRealPath();
         assertThat(output).contains("lost-write");
         firstLost = JsonMapper.shared()
@@ -79,9 +70,6 @@ class RunReportIT {
 
     @AfterAll
     void close() {
-        if (server != null) {
-            server.close();
-        }
         if (browser != null) {
             browser.close();
         }
@@ -201,15 +189,7 @@ class RunReportIT {
     }
 
     @Test
-    void theStoreIndexLinksToTheReport() {
-        browser.driver.get(server.address().toString());
-        assertThat(browser.text("#runs")).contains("defect KIP-101");
-        assertThat(browser.text("#runs .duration")).matches("(\\d+ min )?\\d+ s");
-        browser.one("#view-dates").click();
-        assertThat(browser.text(".nights")).contains("defect-kip-101 1 of 1 failed");
-        browser.one("#view-runs").click();
-        browser.one("td a").click();
-        browser.awaitDrawn();
+    void namesTheFaultAndTheReasonOfAnOutage() {
         assertThat(browser.one("#outages").getDomProperty("textContent"))
                 .contains("kill broker-1", "the ISR of orders-0 was below min.insync.replicas");
     }

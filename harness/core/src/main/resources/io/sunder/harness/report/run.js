@@ -35,8 +35,6 @@ function offerCommands() {
     const quoted = /^[\w./-]+$/.test(directory) ? directory : `'${directory.replaceAll("'", "'\\''")}'`;
     document.querySelectorAll('.subject').forEach(subject => subject.textContent = quoted);
   }
-  // The report server does not serve the nodes' configuration files.
-  if (location.hostname === 'localhost') document.querySelectorAll('.files a[href$=".properties"]').forEach(link => link.removeAttribute('href'));
   document.querySelectorAll('.copy').forEach(button => button.onclick = () => {
     getSelection().selectAllChildren(button.nextElementSibling);
     navigator.clipboard?.writeText(button.nextElementSibling.textContent)

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code sunder report}: generates the HTML report of a run or a history. */
 @Command(
         name = "report",
-        subcommands = {OpenCommand.class, ServeCommand.class},
+        subcommands = OpenCommand.class,
         description = {"Generates the HTML report of a run, a history or brokers' logs.", ""},
         footer = {
             "",

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param own the results in this directory
  */
 public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
-    static final String FILE = "nights.json";
+    private static final String FILE = "nights.json";
 
     /** The trend of a directory without results. */
     public static final CampaignTrend EMPTY = new CampaignTrend(List.of(), List.of());
@@ -129,19 +129,19 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
     }
 
     /** One cell of the grid. Its tone is a class in {@code page.css}. */
-    record GridCell(String tone, String text, int ok, int failed, int unknown) {
+    record GridCell(String tone, String text) {
         static GridCell of(List<TrendEntry> entries) {
             int failed = entries.stream().mapToInt(TrendEntry::failed).sum();
             int unknown = entries.stream().mapToInt(TrendEntry::unknown).sum();
             int ok = entries.stream().mapToInt(TrendEntry::ok).sum();
             int all = failed + unknown + ok;
             if (failed > 0) {
-                return new GridCell("failed", failed + " of " + all + " failed", ok, failed, unknown);
+                return new GridCell("failed", failed + " of " + all + " failed");
             }
             if (unknown > 0) {
-                return new GridCell("unknown", unknown + " of " + all + " unknown", ok, failed, unknown);
+                return new GridCell("unknown", unknown + " of " + all + " unknown");
             }
-            return new GridCell(all == 0 ? "faint" : "valid", all == 0 ? "not run" : all + " ok", ok, 0, 0);
+            return new GridCell(all == 0 ? "faint" : "valid", all == 0 ? "not run" : all + " ok");
         }
     }
 }

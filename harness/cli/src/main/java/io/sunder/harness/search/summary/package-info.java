@@ -1,4 +1,4 @@
-/** Summaries of campaigns and hunts: tables, HTML, JUnit XML, GitHub annotations, trends, and a server for a store. */
+/** Summaries of campaigns and hunts: tables, HTML, JUnit XML, GitHub annotations and trends. */
 @NullMarked
 package io.sunder.harness.search.summary;
 

@@ -29,7 +29,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.ResolverStyle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -134,11 +133,6 @@ public final class RunDirectory {
         } catch (IOException e) {
             return Stream.empty();
         }
-    }
-
-    /** Returns the run's start time, parsed from the directory name. */
-    public Instant startTime() {
-        return STAMP.withResolverStyle(ResolverStyle.LENIENT).parse(fileName(path), Instant::from);
     }
 
     /** Returns whether the name has the form of a run directory's name. */
@@ -282,11 +276,6 @@ public final class RunDirectory {
         return path.resolve("verdict.json");
     }
 
-    /** Returns the path of the file with the length of the history: {@code {"duration-ms":33000}}. */
-    public Path timing() {
-        return path.resolve("timing.json");
-    }
-
     /** Returns the path of the HTML report. */
     public Path report() {
         return path.resolve("report.html");
@@ -299,11 +288,6 @@ public final class RunDirectory {
         } catch (IOException e) {
             LoggerFactory.getLogger(RunDirectory.class).debug("cannot write the progress file", e);
         }
-    }
-
-    /** Returns the path of the file that {@link #live} reads. */
-    public Path liveFile() {
-        return path.resolve(LIVE);
     }
 
     public void endLive() {
