@@ -37,7 +37,6 @@
     <kafka.version>4.4.0</kafka.version>
     <jackson.version>3.3.0</jackson.version>
     <jacoco.version>0.8.14</jacoco.version>
-    <jline.version>4.6.0</jline.version>
     <mima.version>2.4.39</mima.version>
     <prometheus.version>1.5.0</prometheus.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -251,16 +250,6 @@
         <groupId>org.jacoco</groupId>
         <artifactId>org.jacoco.report</artifactId>
         <version>${jacoco.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-reader</artifactId>
-        <version>${jline.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jline</groupId>
-        <artifactId>jline-terminal-jni</artifactId>
-        <version>${jline.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -660,7 +649,6 @@
               <dependency>org.ow2.asm</dependency>
               <dependency>org.apache.maven*</dependency>
               <dependency>org.seleniumhq.selenium</dependency>
-              <dependency>org.jline:jline-terminal</dependency>
               <dependency>ch.qos.logback:logback-core</dependency>
               <dependency>com.github.docker-java:docker-java-transport*</dependency>
               <dependency>org.apache.kafka:kafka-server-common</dependency>

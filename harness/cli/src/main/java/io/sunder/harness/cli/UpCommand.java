@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  sunder up                        stays up; type 'kill leader(orders-0)'",
+            "  sunder up                        stays up until 'sunder fault quit'",
             "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
             "",
             "The command's environment has SUNDER_HISTORY, SUNDER_RUN, and an application's variables, such as SUNDER_BOOTSTRAP.",
@@ -53,7 +53,7 @@ final class UpCommand implements Callable<Integer> {
             paramLabel = "SCENARIO -- COMMAND",
             description =
                     "A scenario file or a name from the library (default: three brokers, the topic orders, no faults)."
-                            + " After --, the command to run; without one, the cluster stays up and accepts commands.")
+                            + " After --, the command to run; without one, the cluster stays up, and 'sunder fault' controls it.")
     private List<String> positionals = new ArrayList<>();
 
     @Mixin

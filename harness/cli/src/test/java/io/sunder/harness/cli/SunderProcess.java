@@ -4,7 +4,6 @@ import io.sunder.harness.report.HtmlTemplates;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -166,11 +165,6 @@ public final class SunderProcess implements AutoCloseable {
 
     String output() throws IOException {
         return Files.readString(output);
-    }
-
-    void type(String line) throws IOException {
-        process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-        process.getOutputStream().flush();
     }
 
     ProcessHandle handle() {

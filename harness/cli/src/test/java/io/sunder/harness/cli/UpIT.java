@@ -1,7 +1,6 @@
 package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
@@ -80,11 +79,10 @@ class UpIT {
 
     @Test
     @Tag("integration")
-    void acceptsCommandsFromStandardInputAndTheSocketForAUserTopic()
-            throws IOException, InterruptedException, ExecutionException {
+    void acceptsCommandsForAUserTopic() throws IOException, InterruptedException, ExecutionException {
         try (SunderProcess up = SunderProcess.start(folder, "up", "--target=target-broker")) {
-            String bootstrap = printed(up, "bootstrap (\\S+)\n");
-            printed(up, "(type a command)");
+            String bootstrap = printed(up, "(?m)^bootstrap (\\S+)\n");
+            printed(up, "stop +('sunder fault quit')");
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
                 admin.createTopics(List.of(new NewTopic("mine", Map.of(0, List.of(2)))))
                         .all()
@@ -92,12 +90,9 @@ class UpIT {
             }
             assertEquals(ExitCode.USAGE, fault("kill", "leader(mine-1)"));
             assertEquals(0, fault("kill", "leader(mine-0)"));
-            up.type("status");
-            assertThat(printed(up, "nodes (.*)\n")).contains("broker-1 running", "broker-2 killed (manual-2)");
-            up.type("heal");
-            printed(up, "(healed manual)");
-            up.type("restart 3");
-            printed(up, "(restarted broker-3)");
+            assertThat(reply("status")).contains("broker-1 running", "broker-2 killed (manual-2)");
+            assertThat(reply("heal")).contains("healed manual-2");
+            assertThat(reply("restart", "3")).contains("restarted broker-3");
             assertEquals(0, fault("quit"));
             Ended ended = up.await(LIMIT);
             assertEquals(0, ended.exitCode(), ended.output());
@@ -107,31 +102,27 @@ class UpIT {
 
     @Test
     @Tag("integration")
-    void onATerminalItEditsAndCompletesCommandsAndEndsWithTheVerdict() throws IOException, InterruptedException {
+    void onATerminalItEndsWithTheVerdictOnOneScreen() throws IOException, InterruptedException {
         try (SunderProcess up = SunderProcess.startOnTerminal(folder, "up", "--target=target-broker")) {
-            awaitPromptAfter(up, "type a command");
-            up.type("ki\t2");
-            awaitPromptAfter(up, "injected manual-1: kill broker-2");
-            up.type("tatus\u0001s");
-            awaitPromptAfter(up, "broker-2 killed (manual-1)");
-            up.type("rest\t2");
-            awaitPromptAfter(up, "healed manual-1");
-            up.type("\u001bOA\u007f3");
-            awaitPromptAfter(up, "restarted broker-3");
-            up.type("quit");
+            printed(up, "stop +('sunder fault quit')");
+            assertEquals(0, fault("quit"));
             Ended ended = up.await(LIMIT);
 
             assertEquals(0, ended.exitCode(), ended.output());
             String end = ended.output().substring(ended.output().lastIndexOf("VALID"));
             assertThat(end.lines().count()).as("one screen:%n%s", end).isLessThanOrEqualTo(24);
-            assertThat(end).contains("check latest --verbose").doesNotContain("sunder>");
+            assertThat(end).contains("check latest --verbose");
         }
     }
 
-    private static void awaitPromptAfter(SunderProcess up, String text) {
-        await().atMost(LIMIT)
-                .failFast(() -> !up.handle().isAlive())
-                .untilAsserted(() -> assertThat(up.output()).containsSubsequence(text, "sunder>"));
+    /** Runs {@code sunder fault} as a user does, with the default store, and returns its output. */
+    private String reply(String... command) throws IOException, InterruptedException {
+        Ended ended = SunderProcess.run(
+                folder,
+                LIMIT,
+                Stream.concat(Stream.of("fault"), Stream.of(command)).toArray(String[]::new));
+        assertEquals(0, ended.exitCode(), ended.output());
+        return ended.output();
     }
 
     private int fault(String... order) {
@@ -141,7 +132,7 @@ class UpIT {
 
     private static String printed(SunderProcess up, String pattern) throws IOException, InterruptedException {
         for (int look = 0; look < 10 * LIMIT.toSeconds() && up.handle().isAlive(); look++) {
-            Matcher found = Pattern.compile("(?m)^(?:up +)?" + pattern).matcher(up.output());
+            Matcher found = Pattern.compile(pattern).matcher(up.output());
             if (found.find()) {
                 return found.group(1);
             }

@@ -27,10 +27,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Executes the one-line commands of {@code sunder up}: inject a fault, heal, restart, status and quit. Thread-safe. */
+/** Executes the commands of {@code sunder fault}: inject a fault, heal, restart, status and quit. Thread-safe. */
 public final class ControlCommands {
     static final String HELP = """
-            kill leader(orders-0)    inject a fault (see 'sunder list faults')
+            kill 'leader(orders-0)'  inject a fault (see 'sunder list faults')
             pause 2 for 5s           inject a fault, and heal it after 5 s
             heal [ID]                heal all faults, or one
             restart NODE             start a node that is down, or restart it
@@ -203,8 +203,9 @@ public final class ControlCommands {
     }
 
     private String heal(Optional<String> id) {
-        List<String> ids =
-                activeIds().stream().filter(one -> id.orElse(one).equals(one)).toList();
+        List<String> ids = active().map(InjectedFault::id)
+                .filter(one -> id.orElse(one).equals(one))
+                .toList();
         if (ids.isEmpty() && id.isPresent()) {
             throw new IllegalArgumentException(
                     "no fault '" + id.get() + "' is active; 'status' lists the active faults");
@@ -243,10 +244,6 @@ public final class ControlCommands {
             }
         });
         return String.join("\n", lines);
-    }
-
-    List<String> activeIds() {
-        return active().map(InjectedFault::id).toList();
     }
 
     private Stream<InjectedFault> active() {

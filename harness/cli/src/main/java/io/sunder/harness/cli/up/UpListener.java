@@ -1,7 +1,6 @@
 package io.sunder.harness.cli.up;
 
 import io.sunder.harness.broker.KafkaConfiguration;
-import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
 /**
- * Keeps a run alive until the user's command exits or {@code quit} is entered. The scenario's topics belong to the
+ * Keeps a run alive until the user's command exits or {@code quit} is received. The scenario's topics belong to the
  * user, so that its faults target the user's records. The workload uses copies of these topics: faults need traffic to
  * show an effect, and the user's records would be phantoms in the workload's topics.
  */
@@ -63,13 +62,12 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     private Optional<Process> process = Optional.empty();
     private Optional<OrphanGuard> guard = Optional.empty();
-    private Optional<CommandPrompt> prompt = Optional.empty();
     private boolean pastLimit;
     private boolean failed;
 
     private record Parts(LiveRun live, ControlCommands commands, ControlSocket socket, AppendedEvents events) {}
 
-    /** Creates the listener. {@code command} is a program and its arguments, or empty to read standard input. */
+    /** Creates the listener. {@code command} is a program and its arguments, or empty to wait for {@code quit}. */
     public UpListener(Scenario userScenario, List<String> command, Console console, Interruption stop, Clock clock) {
         this.userScenario = userScenario;
         this.command = List.copyOf(command);
@@ -137,9 +135,7 @@ public final class UpListener implements RunListener, AutoCloseable {
             AppendedEvents events = new AppendedEvents(appended, userScenario.partitions(), live.history(), clock);
             parts = Optional.of(new Parts(live, commands, new ControlSocket(runPath, commands::execute), events));
             if (command.isEmpty()) {
-                console.print("up        type a command, or pass it to 'sunder fault' in another terminal:\n"
-                        + ControlCommands.HELP);
-                prompt = Optional.of(openPrompt(live, commands));
+                printUsage(runPath);
             } else {
                 console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
                 ProcessBuilder builder = UserProgram.builder(command).inheritIO();
@@ -157,13 +153,11 @@ public final class UpListener implements RunListener, AutoCloseable {
         }
     }
 
-    private CommandPrompt openPrompt(LiveRun live, ControlCommands commands) {
-        List<String> nodes = live.cluster().nodes().stream().map(Node::name).toList();
-        CommandCompletion completion = new CommandCompletion(userScenario, nodes, commands::activeIds);
-        return new CommandPrompt(
-                CommandPrompt.systemTerminal(console),
-                console,
-                new CommandPrompt.Actions(line -> commands.execute(line).text(), completion::after, stop::request));
+    private void printUsage(Path runPath) {
+        console.print(
+                "up        in another terminal, run 'sunder fault COMMAND' with one of:\n" + ControlCommands.HELP);
+        console.print("          If it finds no cluster, or several, add --store " + runPath);
+        console.print("stop      'sunder fault quit'; after Ctrl-C, the verdict is unknown at best");
     }
 
     /** Returns the user's clients, which have the topics of the user's scenario. */
@@ -190,7 +184,6 @@ public final class UpListener implements RunListener, AutoCloseable {
     @Override
     public void ending(Duration elapsed) {
         Parts current = parts.orElseThrow();
-        prompt.ifPresent(CommandPrompt::close);
         current.socket().close();
         if (!stop.isRequested()) {
             List<String> waiting = current.live().nemesis().cancelPending();
@@ -262,7 +255,6 @@ public final class UpListener implements RunListener, AutoCloseable {
 
     @Override
     public void close() {
-        prompt.ifPresent(CommandPrompt::close);
         terminateCommand();
         clientConfig.ifPresent(file -> FileUtils.deleteQuietly(file.toFile()));
         parts.ifPresent(current -> {

@@ -88,7 +88,6 @@ public final class Console implements AutoCloseable {
     private Verbosity verbosity = Verbosity.NORMAL;
     private Optional<Consumer<String>> progressReceiver = Optional.empty();
     private Optional<Consumer<String>> noteReceiver = Optional.empty();
-    private Optional<Consumer<String>> lineEditor = Optional.empty();
     private Optional<ScheduledExecutorService> ticker = Optional.empty();
 
     /** Creates a console that is {@code columns} wide. {@code terminal} says whether the output can be redrawn. */
@@ -155,17 +154,8 @@ public final class Console implements AutoCloseable {
         return this;
     }
 
-    public boolean isTerminal() {
-        return terminal;
-    }
-
     public synchronized boolean isVerbose() {
         return verbosity == Verbosity.VERBOSE;
-    }
-
-    /** Lets a line editor print all lines above its prompt. If it is empty, lines are printed directly again. */
-    public synchronized void printThrough(Optional<Consumer<String>> editor) {
-        lineEditor = editor;
     }
 
     /** Prints a permanent line, unless the console is quiet. */
@@ -196,8 +186,7 @@ public final class Console implements AutoCloseable {
     /** Like {@link #result}, but never wraps. Use it for JSON. */
     public synchronized void verbatim(String line) {
         clear();
-        String printable = Printable.lines(line, colours);
-        lineEditor.orElse(out::println).accept(printable);
+        out.println(Printable.lines(line, colours));
         out.flush();
         lastOutputNanos = nanos.getAsLong();
     }

@@ -32,7 +32,7 @@ public final class CacheDirectory {
 
     /** The properties for the unpack directory of zstd, snappy and JNA. LZ4 has none, but needs no native code. */
     private static final List<String> NATIVE_SETTINGS =
-            List.of("ZstdTempFolder", "org.xerial.snappy.tempdir", "jna.tmpdir", "jline.tmpdir");
+            List.of("ZstdTempFolder", "org.xerial.snappy.tempdir", "jna.tmpdir");
 
     private static final Duration MAX_STARTUP_TIME = Duration.ofHours(1);
 
