@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.sunder</groupId>
     <artifactId>sunder-parent</artifactId>
-    <version>1.0.0-rc2</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>sunder-workloads</artifactId>
   <name>Sunder :: workloads</name>

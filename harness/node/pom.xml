@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.sunder</groupId>
     <artifactId>sunder-parent</artifactId>
-    <version>1.0.0-rc2</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>sunder-node</artifactId>

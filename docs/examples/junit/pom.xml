@@ -11,7 +11,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <sunder.version>1.0.0-rc2</sunder.version>
+    <sunder.version>1.0.0-SNAPSHOT</sunder.version>
   </properties>
   <dependencyManagement>
     <dependencies>
