@@ -25,6 +25,7 @@
     <module>harness/simulator</module>
     <module>harness/core</module>
     <module>harness/cli</module>
+    <module>harness/distribution</module>
     <module>harness/junit</module>
     <module>harness/testkit</module>
     <module>harness/bom</module>

@@ -56,14 +56,12 @@ runs:
     - id: build
       uses: actions/cache/restore@v5
       with:
-        path: |
-          ${{ steps.source.outputs.home }}/harness/cli/target/sunder
-          ${{ steps.source.outputs.home }}/target-broker/target/broker
+        path: ${{ steps.source.outputs.home }}/target/builds
         key: sunder-build/${{ steps.source.outputs.commit }}
     # The checkout is newer than the cached build of the same commit.
     - if: steps.build.outputs.cache-hit == 'true'
       shell: bash
-      run: touch -c "$GITHUB_ACTION_PATH"/../../{harness/cli/target/sunder,target-broker/target/broker}/built
+      run: touch -c "$GITHUB_ACTION_PATH"/../../target/builds/*/current
     - id: sunder
       name: Run Sunder
       shell: bash
@@ -95,9 +93,7 @@ runs:
     - if: steps.build.outputs.cache-hit != 'true' && fromJSON(steps.sunder.outputs.code || '255') <= 2
       uses: actions/cache/save@v5
       with:
-        path: |
-          ${{ steps.source.outputs.home }}/harness/cli/target/sunder
-          ${{ steps.source.outputs.home }}/target-broker/target/broker
+        path: ${{ steps.source.outputs.home }}/target/builds
         key: ${{ steps.build.outputs.cache-primary-key }}
     - if: always()
       uses: actions/upload-artifact@v6

@@ -107,7 +107,7 @@
     <!-- Adds nothing to the class path. Tests simulate with the command line's jars, so they must be built first. -->
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-cli</artifactId>
+      <artifactId>sunder-distribution</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -170,7 +170,7 @@ public final class Main implements Runnable {
             System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
         } catch (LinkageError e) {
             System.err.println(
-                    "sunder: the installation is damaged (" + e + "); remove harness/cli/target and try again");
+                    "sunder: the installation is damaged (" + e + "); remove target/builds and try again");
         } catch (RuntimeException | Error e) {
             // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
 class CiTemplatesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            harness/release/Dockerfile | ARG BASE=eclipse-temurin:%d-jdk
+            harness/distribution/Dockerfile | ARG BASE=eclipse-temurin:%d-jdk
             docs/ci/gitlab-ci.yml      | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
             docs/ci/gitlab-shards.yml  | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
             docs/ci/github-matrix.yml  | java-version: "%d

@@ -63,12 +63,16 @@ public record BuiltInBroker() implements JvmTarget {
     }
 
     /**
-     * Returns the jars under the directory in {@code sunder.home}, or else under the working directory or its parent.
+     * Returns the jars that the launcher has built. Without the launcher, returns those under the directory in
+     * {@code sunder.home}, or else under the working directory or its parent.
      *
      * @throws ClusterException if the broker has not been built
      */
     public static List<Path> jars() {
-        BrokerBuild.update();
+        Optional<Path> built = BrokerBuild.library();
+        if (built.isPresent()) {
+            return ApacheKafka.jarsIn(built.get());
+        }
         String home = System.getProperty("sunder.home", "");
         List<Path> roots = home.isEmpty() ? List.of(Path.of(""), Path.of("..")) : List.of(Path.of(home));
         for (Path root : roots) {
@@ -136,7 +140,7 @@ public record BuiltInBroker() implements JvmTarget {
 
     @Override
     public List<Path> sources(ClusterProgress progress) {
-        return List.of(jars().get(0).resolveSibling("../../../src/main/java").normalize());
+        return List.of(Path.of(System.getProperty("sunder.home", ""), "target-broker/src/main/java"));
     }
 
     @Override

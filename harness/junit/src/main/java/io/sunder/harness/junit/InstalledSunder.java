@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 final class InstalledSunder {
     /** The directory of the jars in a source checkout, and in an unpacked release. */
-    private static final List<String> LIBRARIES = List.of("harness/cli/target/sunder/lib", "lib");
+    private static final List<String> LIBRARIES = List.of("harness/distribution/target/sunder/lib", "lib");
 
     /** Never closed, because it keeps the warm workers for the next test. */
     private static @Nullable InstalledSunder shared;

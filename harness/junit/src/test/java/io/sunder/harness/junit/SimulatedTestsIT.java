@@ -81,7 +81,7 @@ class SimulatedTestsIT {
                         "-XX:TieredStopAtLevel=1",
                         "-Dsunder.home=" + System.getProperty("sunder.home"),
                         "-cp",
-                        System.getProperty("sunder.home") + "/harness/cli/target/sunder/lib/*",
+                        System.getProperty("sunder.home") + "/harness/distribution/target/sunder/lib/*",
                         "io.sunder.harness.cli.Main",
                         "replay",
                         kept.toString(),
