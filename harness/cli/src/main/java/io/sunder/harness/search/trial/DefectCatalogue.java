@@ -7,6 +7,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -21,8 +22,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The defects that can be planted in the built-in broker. The list is read from the jar that the nodes run, so that the
- * harness and the broker always agree on it.
+ * The defects that can be planted in the built-in broker. The list is the broker's own, so that the harness and the
+ * broker always agree on it.
  *
  * @param defects at least one, in the broker's order
  */
@@ -78,11 +79,16 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
     }
 
     /**
-     * Reads the catalogue from the jars of the built-in broker.
+     * Reads the catalogue from the jars of the built-in broker. In a checkout it reads the source of that entry, so
+     * that the broker need not be built.
      *
      * @throws ClusterException if the broker is not built, or has no list of defects
      */
     public static DefectCatalogue ofBuiltInBroker() {
+        Path source = Path.of(System.getProperty("sunder.home", ""), "target-broker/src/main/resources", ENTRY);
+        if (Files.isRegularFile(source)) {
+            return parse(ClusterException.wrapIo(source + " cannot be read", () -> Files.readString(source)));
+        }
         for (Path jar : BuiltInBroker.jars()) {
             Optional<String> text = entry(jar);
             if (text.isPresent()) {
