@@ -27,6 +27,7 @@
     <module>harness/cli</module>
     <module>harness/distribution</module>
     <module>harness/junit</module>
+    <module>harness/junit-shaded</module>
     <module>harness/testkit</module>
     <module>harness/bom</module>
   </modules>
@@ -133,6 +134,11 @@
       <dependency>
         <groupId>io.sunder</groupId>
         <artifactId>sunder-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-junit-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Keep these two at the versions that Testcontainers uses. -->

@@ -23,6 +23,11 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
+        <artifactId>sunder-junit-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
         <artifactId>sunder-histories</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -9,14 +9,9 @@
     <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>sunder-junit</artifactId>
+  <artifactId>sunder-junit-core</artifactId>
   <name>Sunder :: JUnit</name>
-  <description>Clusters under faults in JUnit tests, beside any Kafka client, Netty, Jackson and logging</description>
-
-  <properties>
-    <!-- Shading is slow, so the first test tier omits it. A jar that is installed or deployed is always shaded. -->
-    <shade.phase>install</shade.phase>
-  </properties>
+  <description>The JUnit extension before shading. Users depend on sunder-junit</description>
 
   <dependencies>
     <!-- Simulations use the jars in sunder.home, and only hunts measure coverage. -->
@@ -58,7 +53,7 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
-    <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need these two. -->
+    <!-- Only containers need these two. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
@@ -69,26 +64,11 @@
       <artifactId>docker-java-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <!-- The user provides the version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
@@ -104,263 +84,5 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
-    <!-- Adds nothing to the class path. Tests simulate with the command line's jars, so they must be built first. -->
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-distribution</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- The other tiers select their tests with -Dgroups, and run them on the jar that users get. -->
-    <profile>
-      <id>test-shaded-jar</id>
-      <activation>
-        <property>
-          <name>groups</name>
-        </property>
-      </activation>
-      <properties>
-        <shade.phase>package</shade.phase>
-      </properties>
-    </profile>
-  </profiles>
-
-  <build>
-    <plugins>
-      <!-- "mvn install" gives an IDE the sources of the supported API. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- Otherwise the previous shaded jar, which contains an old harness, would be shaded again. -->
-          <forceCreation>true</forceCreation>
-        </configuration>
-      </plugin>
-      <!-- Sunder depends on internals of one kafka-clients version, and users have their own, so these libraries are relocated. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <phase>${shade.phase}</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <artifactSet>
-                <excludes>
-                  <!-- Native code cannot be relocated. These come with the user's Kafka client, if there is one. -->
-                  <exclude>com.github.luben:*</exclude>
-                  <exclude>org.xerial.snappy:*</exclude>
-                  <!-- Testcontainers, and annotations. -->
-                  <exclude>org.testcontainers:*</exclude>
-                  <exclude>com.github.docker-java:*</exclude>
-                  <exclude>net.java.dev.jna:*</exclude>
-                  <exclude>org.rnorth.duct-tape:*</exclude>
-                  <exclude>org.jetbrains:*</exclude>
-                  <exclude>org.jspecify:*</exclude>
-                  <exclude>com.google.errorprone:*</exclude>
-                </excludes>
-              </artifactSet>
-              <relocations>
-                <!-- Broker settings refer to these classes, and brokers run unrelocated Kafka. The first match wins.
-                     An exclusion would be much slower, since the plugin parses it again for every name in every class. -->
-                <relocation>
-                  <pattern>org.apache.kafka.common.replica.</pattern>
-                  <shadedPattern>org.apache.kafka.common.replica.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.kafka.clients.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.kafka.clients.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.kafka.common.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.kafka.common.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.kafka.server.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.kafka.server.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.kafka.shaded.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.kafka.shaded.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>kafka/kafka-version</pattern>
-                  <shadedPattern>io/sunder/shaded/kafka-version</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>net.jpountz.</pattern>
-                  <shadedPattern>io.sunder.shaded.net.jpountz.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>io.netty.</pattern>
-                  <shadedPattern>io.sunder.shaded.io.netty.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>tools.jackson.</pattern>
-                  <shadedPattern>io.sunder.shaded.tools.jackson.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.fasterxml.jackson.</pattern>
-                  <shadedPattern>io.sunder.shaded.com.fasterxml.jackson.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.slf4j.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.slf4j.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>slf4j.provider</pattern>
-                  <shadedPattern>io.sunder.shaded.slf4j.provider</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>ch.qos.logback.</pattern>
-                  <shadedPattern>io.sunder.shaded.ch.qos.logback.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.maven.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.maven.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.commons.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.commons.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.apache.http.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.apache.http.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.eclipse.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.eclipse.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.codehaus.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.codehaus.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.sonatype.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.sonatype.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>javax.inject.</pattern>
-                  <shadedPattern>io.sunder.shaded.javax.inject.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>eu.maveniverse.</pattern>
-                  <shadedPattern>io.sunder.shaded.eu.maveniverse.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>eu.rekawek.</pattern>
-                  <shadedPattern>io.sunder.shaded.eu.rekawek.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>it.unimi.</pattern>
-                  <shadedPattern>io.sunder.shaded.it.unimi.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.HdrHistogram.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.HdrHistogram.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.snakeyaml.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.snakeyaml.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.google.gson.</pattern>
-                  <shadedPattern>io.sunder.shaded.com.google.gson.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>us.bpsm.</pattern>
-                  <shadedPattern>io.sunder.shaded.us.bpsm.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.samskivert.</pattern>
-                  <shadedPattern>io.sunder.shaded.com.samskivert.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.awaitility.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.awaitility.</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>org.hamcrest.</pattern>
-                  <shadedPattern>io.sunder.shaded.org.hamcrest.</shadedPattern>
-                </relocation>
-              </relocations>
-              <filters>
-                <filter>
-                  <artifact>org.apache.kafka:kafka-metadata</artifact>
-                  <includes>
-                    <include>org/apache/kafka/common/metadata/**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>org/apache/kafka/common/replica/**</exclude>
-                    <exclude>common/message/**</exclude>
-                    <exclude>org/apache/kafka/common/**/*JsonConverter*</exclude>
-                    <exclude>it/unimi/dsi/fastutil/**/*Double*Map*</exclude>
-                    <exclude>.gitignore</exclude>
-                    <exclude>**/liblz4-java.*</exclude>
-                    <exclude>logback.xml</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/versions/**</exclude>
-                    <exclude>META-INF/native-image/**</exclude>
-                    <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <exclude>META-INF/services/jakarta.*</exclude>
-                    <exclude>META-INF/services/reactor.*</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/LICENSE.txt</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE</resource>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The default execution would precede the shading. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-install</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>install-shaded-jar</id>
-            <goals>
-              <goal>install</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

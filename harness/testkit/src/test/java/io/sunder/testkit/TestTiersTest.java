@@ -91,7 +91,7 @@ class TestTiersTest {
     /** No module depends on it, so a build with {@code -pl} would leave its tests out. */
     @Test
     void theJUnitModuleUsesOnlyTagsThatRunInAllModules() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT.resolve("harness/junit/src/test/java"))) {
+        try (Stream<Path> files = Files.walk(ROOT.resolve("harness/junit-shaded/src/test/java"))) {
             List<Path> sources =
                     files.filter(file -> file.toString().endsWith(".java")).toList();
             assertThat(problems(sources)).isEmpty();
