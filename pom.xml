@@ -22,13 +22,13 @@
     <module>target-broker</module>
     <module>harness/node</module>
     <module>harness/proxy</module>
-    <module>harness/simulator</module>
     <module>harness/core</module>
+    <module>harness/report</module>
+    <module>harness/campaign</module>
     <module>harness/cli</module>
     <module>harness/distribution</module>
     <module>harness/junit</module>
     <module>harness/junit-shaded</module>
-    <module>harness/testkit</module>
     <module>harness/bom</module>
   </modules>
 
@@ -134,6 +134,46 @@
       <dependency>
         <groupId>io.sunder</groupId>
         <artifactId>sunder-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-campaign</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-kafka-faults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-known-bugs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-assess</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-hunt</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -342,6 +382,19 @@
   </dependencies>
 
   <profiles>
+    <!-- Everything else builds without harness/extensions. The test kit tests the whole product, so it needs them. -->
+    <profile>
+      <id>extensions</id>
+      <activation>
+        <file>
+          <exists>${basedir}/harness/extensions/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>harness/extensions</module>
+        <module>harness/testkit</module>
+      </modules>
+    </profile>
     <!-- Maven downloads test dependencies even if it skips the tests, as the launcher's build does. A profile prevents that. -->
     <profile>
       <id>tests</id>

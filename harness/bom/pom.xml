@@ -63,6 +63,46 @@
       </dependency>
       <dependency>
         <groupId>io.sunder</groupId>
+        <artifactId>sunder-report</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-campaign</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-kafka-faults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-known-bugs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-assess</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
+        <artifactId>sunder-hunt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sunder</groupId>
         <artifactId>sunder-target-broker</artifactId>
         <version>${project.version}</version>
       </dependency>

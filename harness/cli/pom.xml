@@ -11,13 +11,9 @@
   </parent>
   <artifactId>sunder-cli</artifactId>
   <name>Sunder :: command line</name>
-  <description>The commands, and the search over many runs: campaigns, hunts, shrinking and crash points</description>
+  <description>The commands</description>
 
   <dependencies>
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-core</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
       <artifactId>sunder-histories</artifactId>
@@ -28,7 +24,15 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
-      <artifactId>sunder-simulator</artifactId>
+      <artifactId>sunder-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-campaign</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -43,40 +47,12 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-lang3</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-text</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.report</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-api</artifactId>
     </dependency>
   </dependencies>
 
@@ -104,8 +80,17 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.networknt</groupId>
-          <artifactId>json-schema-validator</artifactId>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-report</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-campaign</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

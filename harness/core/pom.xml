@@ -11,7 +11,7 @@
   </parent>
   <artifactId>sunder-core</artifactId>
   <name>Sunder :: core</name>
-  <description>One run: its scenario, cluster, links, faults, diagnosis and report</description>
+  <description>One run: its scenario, cluster, links, trace and faults</description>
 
   <dependencies>
     <dependency>
@@ -25,10 +25,6 @@
     <dependency>
       <groupId>io.sunder</groupId>
       <artifactId>sunder-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-simulator</artifactId>
     </dependency>
     <!-- Embedded as a resource, so that it is never relocated or loaded here. -->
     <dependency>
@@ -106,15 +102,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
@@ -182,13 +169,6 @@
               <includeArtifactIds>sunder-node</includeArtifactIds>
               <stripVersion>true</stripVersion>
               <outputDirectory>${project.build.outputDirectory}/META-INF/sunder</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <id>record-class-path</id>
-            <configuration>
-              <!-- A simulation worker rewrites its class path. It starts no container, and downloads nothing. -->
-              <excludeGroupIds>org.testcontainers,com.github.docker-java,net.java.dev.jna,eu.maveniverse,org.apache.maven,org.apache.httpcomponents,org.codehaus.plexus</excludeGroupIds>
             </configuration>
           </execution>
         </executions>

@@ -25,6 +25,43 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>extensions</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../extensions/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-kafka-faults</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-simulation</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-known-bugs</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-applications</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-assess</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-hunt</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <!-- The jars of an earlier build may have other names, and would stay on the class path. -->

@@ -47,6 +47,73 @@
   </dependencies>
 
   <profiles>
+    <!-- The extensions that a test can use. Simulations run with the jars in sunder.home, so their libraries are left out. -->
+    <profile>
+      <id>extensions</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../extensions/pom.xml</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-kafka-faults</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-simulation</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-known-bugs</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-applications</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>org.ow2.asm</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.jacoco</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>tests</id>
       <activation>
@@ -276,6 +343,13 @@
                   <includes>
                     <include>org/apache/kafka/common/metadata/**</include>
                   </includes>
+                </filter>
+                <filter>
+                  <artifact>io.sunder:sunder-applications</artifact>
+                  <excludes>
+                    <exclude>io/sunder/extension/application/crash/**</exclude>
+                    <exclude>META-INF/services/io.sunder.harness.cli.*</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <artifact>*:*</artifact>

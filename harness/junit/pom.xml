@@ -14,7 +14,7 @@
   <description>The JUnit extension before shading. Users depend on sunder-junit</description>
 
   <dependencies>
-    <!-- Simulations use the jars in sunder.home, and only hunts measure coverage. -->
+    <!-- Only hunts measure coverage. -->
     <dependency>
       <groupId>io.sunder</groupId>
       <artifactId>sunder-core</artifactId>
@@ -28,6 +28,10 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-report</artifactId>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
@@ -69,16 +73,6 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.sunder</groupId>
-      <artifactId>sunder-simulator</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.ow2.asm</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -29,6 +29,38 @@
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
+      <artifactId>sunder-report</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-campaign</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-kafka-faults</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-simulation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-known-bugs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-applications</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-assess</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-hunt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
       <artifactId>sunder-histories</artifactId>
     </dependency>
     <dependency>
@@ -87,9 +119,59 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
+          <artifactId>sunder-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-report</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-campaign</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
           <artifactId>sunder-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-simulation</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-applications</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>selenium</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -2,7 +2,6 @@ package io.sunder.workloads.adapter;
 
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.ClientErrors;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.ProducerClient;
 import io.sunder.workloads.client.ProgramException;
@@ -10,6 +9,7 @@ import io.sunder.workloads.client.RecordedClients.ClientPair;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.client.TemporaryTopics;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.sunder.workloads.adapter;
 
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.PartitionNames;
 import io.sunder.workloads.client.ProgramException;
+import io.sunder.workloads.time.Clock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

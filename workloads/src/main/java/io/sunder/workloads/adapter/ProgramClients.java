@@ -1,12 +1,12 @@
 package io.sunder.workloads.adapter;
 
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ConsumerClient;
 import io.sunder.workloads.client.EffectiveContract;
 import io.sunder.workloads.client.ProducerClient;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.ClientPair;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

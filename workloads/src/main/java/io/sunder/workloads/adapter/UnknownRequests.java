@@ -1,8 +1,8 @@
 package io.sunder.workloads.adapter;
 
 import io.sunder.workloads.client.ClientDefaults;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ProgramException;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

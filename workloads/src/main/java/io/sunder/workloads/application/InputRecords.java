@@ -1,7 +1,7 @@
 package io.sunder.workloads.application;
 
 import io.sunder.histories.history.IoReason;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +245,7 @@ public final class InputRecords {
     }
 
     /** Returns where the records of an input have their ids: as its setting says, or where its template has one. */
-    List<IdLocation> placesOfId(Input input) {
+    public List<IdLocation> placesOfId(Input input) {
         if (!(input.source() instanceof Input.Template template) || input.id().isPresent()) {
             return input.id().stream().toList();
         }
@@ -282,7 +282,7 @@ public final class InputRecords {
     }
 
     /** Returns the number of the input whose {@code {uuid}} a text contains. */
-    Optional<Long> numberOfUuidIn(String text) {
+    public Optional<Long> numberOfUuidIn(String text) {
         return uuid.matcher(text)
                 .results()
                 .map(found -> Long.valueOf(found.group(1)))

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.workloads.time.Clock;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;

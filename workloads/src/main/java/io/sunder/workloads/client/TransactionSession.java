@@ -4,6 +4,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.RecordedTransaction;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.sunder.workloads.client;
 
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.write.RecordKey;
+import io.sunder.workloads.time.Clock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -14,7 +14,7 @@ public final class ApplicationWorkload extends Workload {
     private static final Map<Setting<?>, Object> DEFAULTS =
             Map.of(RATE, 50, PRODUCERS, 0, IN_FLIGHT, 32, RECORD_SIZE, Long.BYTES, CONSUMERS, 0, END_OFFSET_READERS, 0);
 
-    ApplicationWorkload() {
+    public ApplicationWorkload() {
         super(
                 "application",
                 "your own Kafka application processes numbered input, and its results are checked",

@@ -1,9 +1,9 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.workloads.client.ClientErrors;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

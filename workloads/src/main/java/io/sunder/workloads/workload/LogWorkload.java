@@ -1,10 +1,10 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.workloads.client.ClientProgress;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.function.Supplier;

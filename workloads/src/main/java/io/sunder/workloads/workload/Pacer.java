@@ -1,6 +1,6 @@
 package io.sunder.workloads.workload;
 
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 

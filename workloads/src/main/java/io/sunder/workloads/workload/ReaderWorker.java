@@ -1,8 +1,8 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.workloads.client.ClientErrors;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedReader;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,13 +1,14 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedShareConsumer;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * A workload whose consumers form one share group (KIP-932). Each record goes to one member, in any order, and is
@@ -33,8 +34,8 @@ final class ShareWorkload extends Workload {
     }
 
     @Override
-    public Optional<BrokerFeature> feature() {
-        return Optional.of(BrokerFeature.SHARE_GROUPS);
+    public Optional<ApiKeys> requiredApi() {
+        return Optional.of(ApiKeys.SHARE_FETCH);
     }
 
     @Override

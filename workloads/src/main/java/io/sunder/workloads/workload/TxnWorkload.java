@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * A consume-transform-produce workload. Transactors poll the first topic as a group, write to the other topics (or to
@@ -94,8 +95,8 @@ public final class TxnWorkload extends LogWorkload {
     }
 
     @Override
-    public Optional<BrokerFeature> feature() {
-        return Optional.of(BrokerFeature.TRANSACTIONS);
+    public Optional<ApiKeys> requiredApi() {
+        return Optional.of(ApiKeys.END_TXN);
     }
 
     @Override

@@ -3,16 +3,17 @@ package io.sunder.workloads.workload;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.workloads.client.ClientProgress;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Defines what the clients of a run do. Every workload has producers that append unique values, end-offset readers,
@@ -130,8 +131,7 @@ public abstract class Workload {
                 new TxnWorkload(),
                 new GroupWorkload(),
                 new ShareWorkload(),
-                new FollowerReadWorkload(),
-                new ApplicationWorkload());
+                new FollowerReadWorkload());
     }
 
     /** Creates a workload that has the {@code additional} settings besides the common ones. */
@@ -149,7 +149,7 @@ public abstract class Workload {
         this.settings = settings;
     }
 
-    /** Returns all workloads. The first is the default. */
+    /** Returns the workloads that need no extension. The first is the default. */
     public static List<Workload> all() {
         return Registered.WORKLOADS;
     }
@@ -174,14 +174,8 @@ public abstract class Workload {
         return settings;
     }
 
-    /** A feature of brokers besides logs and groups. */
-    public enum BrokerFeature {
-        TRANSACTIONS,
-        SHARE_GROUPS
-    }
-
-    /** Returns the feature that the brokers must have, if any. */
-    public Optional<BrokerFeature> feature() {
+    /** Returns the API that the brokers must support besides those of logs and groups, if any. */
+    public Optional<ApiKeys> requiredApi() {
         return Optional.empty();
     }
 

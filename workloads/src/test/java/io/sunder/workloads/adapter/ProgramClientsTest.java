@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.ProgramException;
@@ -15,6 +14,7 @@ import io.sunder.workloads.client.Recording;
 import io.sunder.workloads.client.TransactionSession;
 import io.sunder.workloads.client.TransactionSession.Ending;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

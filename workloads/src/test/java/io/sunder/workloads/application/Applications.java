@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Creates applications that write the topic {@code out}. */
-final class Applications {
+public final class Applications {
     private Applications() {}
 
     static Application reading(Input... inputs) {
         return of("value", new Expected.OnePerInput(), Compare.ALL, new ComparedContent.Value(), inputs);
     }
 
-    static Application of(String id, Expected expected, Compare compare, ComparedContent content, Input... inputs) {
+    public static Application of(
+            String id, Expected expected, Compare compare, ComparedContent content, Input... inputs) {
         return new Application(
                 Path.of("/"),
                 Map.of(),

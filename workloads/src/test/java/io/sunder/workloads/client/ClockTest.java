@@ -3,6 +3,7 @@ package io.sunder.workloads.client;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.sunder.workloads.client;
 
+import io.sunder.workloads.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 

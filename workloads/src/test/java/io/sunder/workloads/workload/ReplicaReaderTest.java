@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.event.TransactionEntry;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
-import io.sunder.workloads.client.Clock;
 import io.sunder.workloads.client.FakeClock;
 import io.sunder.workloads.client.RecordedRun;
 import io.sunder.workloads.client.Recording;
@@ -15,6 +14,7 @@ import io.sunder.workloads.client.ReplicaConnection.FetchResult;
 import io.sunder.workloads.client.ReplicaConnection.Message;
 import io.sunder.workloads.client.ScriptedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

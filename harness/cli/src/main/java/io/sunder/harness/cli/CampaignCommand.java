@@ -1,21 +1,21 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.Campaign;
+import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.ScenarioOverrides;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.campaign.Campaign;
-import io.sunder.harness.search.campaign.Seeds;
-import io.sunder.harness.search.campaign.WorkShard;
-import io.sunder.harness.search.summary.CampaignReport;
-import io.sunder.harness.search.trial.TimeBudget;
-import io.sunder.harness.search.trial.TrialRunner;
-import io.sunder.harness.search.trial.UsageException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,7 +140,7 @@ final class CampaignCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             campaign.prepareWith(needed -> needed.prepare(console));
             CampaignReport report = campaign.run(
-                    new TrialRunner(shutdown.runs()),
+                    new ParallelRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
             CampaignOutput.print(directory, report, console);
             return shutdown.exitWith(CampaignOutput.exitCode(report));

@@ -1,5 +1,17 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.Merge;
+import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.summary.CampaignHtml;
+import io.sunder.harness.campaign.summary.CampaignOutcome;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.GitHubNotes;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.io.console.Console;
@@ -8,18 +20,6 @@ import io.sunder.harness.io.console.Console.ScreenLine;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
-import io.sunder.harness.search.campaign.Merge;
-import io.sunder.harness.search.summary.CampaignHtml;
-import io.sunder.harness.search.summary.CampaignOutcome;
-import io.sunder.harness.search.summary.CampaignReport;
-import io.sunder.harness.search.summary.GitHubNotes;
-import io.sunder.harness.search.trial.FindingAttribution;
-import io.sunder.harness.search.trial.TimeBudget;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialKey;
-import io.sunder.harness.search.trial.TrialListener;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialResult.Category;
 import io.sunder.histories.verdict.GuaranteeText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,14 +33,14 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /** Prints the progress and the summary of a campaign. */
-final class CampaignOutput implements TrialListener {
+public final class CampaignOutput implements ResultListener {
     private static final int MAX_LISTED_CASES = 3;
 
     private final Console console;
     private final TimeBudget budget;
     private final IntConsumer exitCodeSoFar;
-    private final List<TrialResult> results = new ArrayList<>();
-    private final Map<TrialKey, Duration> startTimes = new LinkedHashMap<>();
+    private final List<RunSummary> results = new ArrayList<>();
+    private final Map<RunKey, Duration> startTimes = new LinkedHashMap<>();
     private int done;
     private int planned;
 
@@ -52,7 +52,7 @@ final class CampaignOutput implements TrialListener {
     }
 
     @Override
-    public void planned(List<TrialResult> earlier, int remaining) {
+    public void planned(List<RunSummary> earlier, int remaining) {
         results.addAll(earlier);
         planned = remaining;
         console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "case")
@@ -60,12 +60,12 @@ final class CampaignOutput implements TrialListener {
     }
 
     @Override
-    public void started(Trial trial) {
+    public void started(PlannedRun trial) {
         startTimes.put(trial.key(), budget.elapsed());
     }
 
     @Override
-    public void completed(Trial trial, TrialResult result) {
+    public void completed(PlannedRun trial, RunSummary result) {
         startTimes.remove(trial.key());
         results.add(result);
         done++;
@@ -93,7 +93,7 @@ final class CampaignOutput implements TrialListener {
     }
 
     @Override
-    public void compared(TrialResult result) {
+    public void compared(RunSummary result) {
         console.print(colour(result.category())
                 .of("compared   " + result.key() + ": " + result.findings().describeComparison()));
     }
@@ -109,13 +109,13 @@ final class CampaignOutput implements TrialListener {
         lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " cases, "
                 + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
         results.stream()
-                .collect(Collectors.groupingBy(TrialResult::category, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(RunSummary::category, TreeMap::new, Collectors.counting()))
                 .forEach((category, count) ->
                         lines.add(colour(category).of("so far     " + count + " " + category.describe())));
         startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
                 "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
-        console.progressIfSlow("running "
-                + startTimes.keySet().stream().map(TrialKey::toString).collect(Collectors.joining(", ")));
+        console.progressIfSlow(
+                "running " + startTimes.keySet().stream().map(RunKey::toString).collect(Collectors.joining(", ")));
         console.screen(lines);
     }
 
@@ -134,7 +134,7 @@ final class CampaignOutput implements TrialListener {
     }
 
     /** Prints the summary of the campaign, hunt or merge in a directory, also for GitHub Actions. */
-    static void print(Path directory, CampaignReport report, Console console) {
+    public static void print(Path directory, CampaignReport report, Console console) {
         console.endPhase();
         console.print("");
         console.print(report.table());
@@ -142,7 +142,7 @@ final class CampaignOutput implements TrialListener {
         report.findings().lines().forEach(console::print);
         report.notes().forEach(console::print);
         report.comparison().ifPresent(comparison -> console.print(comparison.text()));
-        for (TrialResult result : report.unexpected()) {
+        for (RunSummary result : report.unexpected()) {
             console.detail(result.key() + ": " + result.reason());
             result.details().forEach(line -> console.detail("  " + line));
         }
@@ -157,7 +157,7 @@ final class CampaignOutput implements TrialListener {
                 ? new TerminalSummary(Colour.YELLOW, "UNDECIDED", report.headline())
                 : ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
                         .amberIf(report.damage().isPresent());
-        List<TrialResult> unexpected = report.unexpected();
+        List<RunSummary> unexpected = report.unexpected();
         List<String> reasons = unexpected.stream()
                 .map(result -> result.key() + ": "
                         + result.reason().lines().findFirst().orElse(""))
@@ -196,7 +196,7 @@ final class CampaignOutput implements TrialListener {
         summary.addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)));
         summary.addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report");
         unexpected.stream()
-                .filter(result -> result.status() == TrialResult.Status.INVALID)
+                .filter(result -> result.status() == RunSummary.Status.INVALID)
                 .flatMap(result -> result.directory().stream())
                 .findFirst()
                 .ifPresent(run -> summary.addNext(
@@ -204,12 +204,12 @@ final class CampaignOutput implements TrialListener {
         return summary;
     }
 
-    static int exitCode(CampaignReport report) {
+    public static int exitCode(CampaignReport report) {
         return exitCode(report.outcome());
     }
 
     /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
-    static int exitCode(List<TrialResult> results, int planned) {
+    public static int exitCode(List<RunSummary> results, int planned) {
         return exitCode(CampaignOutcome.of(results, results.size() >= planned));
     }
 

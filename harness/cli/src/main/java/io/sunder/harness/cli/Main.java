@@ -20,18 +20,22 @@ import io.sunder.harness.cli.setup.ImagesCommand;
 import io.sunder.harness.cli.setup.InitCommand;
 import io.sunder.harness.cli.setup.ListCommand;
 import io.sunder.harness.cli.setup.SchemasCommand;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.yaml.Suggestion;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunProvenance;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.SunderException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -81,19 +85,11 @@ public final class Main implements Runnable {
 
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
-                    "Run",
-                    List.of(
-                            RunCommand.class,
-                            AssessCommand.class,
-                            UpCommand.class,
-                            FaultCommand.class,
-                            BrokerCommand.class)),
+                    "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
             new CommandGroup(
                     "Search",
                     List.of(
                             CampaignCommand.class,
-                            HuntCommand.class,
-                            CrashPointsCommand.class,
                             ReplayCommand.class,
                             ShrinkCommand.class,
                             MergeCommand.class,
@@ -109,9 +105,6 @@ public final class Main implements Runnable {
     private CommandSpec command = CommandSpec.create();
 
     private Main() {}
-
-    /** A picocli command that another jar contributes through {@link ServiceLoader}, such as {@code selftest}. */
-    public interface Subcommand {}
 
     private record CommandGroup(String title, List<Class<?>> commands) {}
 
@@ -166,11 +159,12 @@ public final class Main implements Runnable {
         try {
             CacheDirectory.redirectNativeLibraries();
             code = execute(arguments);
+        } catch (SunderException e) {
+            System.err.println("sunder: " + e.getMessage());
         } catch (OutOfMemoryError e) {
             System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
         } catch (LinkageError e) {
-            System.err.println(
-                    "sunder: the installation is damaged (" + e + "); remove target/builds and try again");
+            System.err.println("sunder: the installation is damaged (" + e + "); remove target/builds and try again");
         } catch (RuntimeException | Error e) {
             // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);
@@ -200,7 +194,7 @@ public final class Main implements Runnable {
     public static CommandLine commandLine() {
         List<Object> commands = new ArrayList<>();
         GROUPS.forEach(group -> commands.addAll(group.commands()));
-        ServiceLoader.load(Subcommand.class).forEach(commands::add);
+        commands.addAll(Extensions.services(Subcommand.class, Main.class.getClassLoader()));
         return commandLine(commands);
     }
 
@@ -246,18 +240,28 @@ public final class Main implements Runnable {
     }
 
     private static String groupedCommands(Help help) {
+        Map<String, Help> remaining = new TreeMap<>(help.subcommands());
+        remaining.remove("help");
         StringBuilder text = new StringBuilder();
         for (CommandGroup group : GROUPS) {
             text.append(help.createHeading("%n%s:%n", group.title()));
             for (Class<?> type : group.commands()) {
-                String name = name(type);
-                CommandSpec subcommand =
-                        Objects.requireNonNull(help.subcommands().get(name)).commandSpec();
-                text.append(String.format(
-                        "  %-12s %s%n", name, subcommand.usageMessage().description()[0]));
+                text.append(summary(Objects.requireNonNull(remaining.remove(name(type)))));
             }
         }
+        if (!remaining.isEmpty()) {
+            text.append(help.createHeading("%nExtensions:%n"));
+            remaining.values().forEach(command -> text.append(summary(command)));
+        }
         return text.toString();
+    }
+
+    private static String summary(Help command) {
+        CommandSpec spec = command.commandSpec();
+        return String.format(
+                "  %-12s %s%n",
+                spec.name(),
+                Stream.of(spec.usageMessage().description()).findFirst().orElse(""));
     }
 
     @Override
@@ -285,7 +289,14 @@ public final class Main implements Runnable {
 
     private static int usage(ParameterException error) {
         CommandLine line = error.getCommandLine();
-        System.err.println("sunder: " + error.getMessage());
+        Optional<String> missing = error instanceof UnmatchedArgumentException unknown && line.getParent() == null
+                ? BundledExtensions.whyMissing(
+                        Term.COMMAND, unknown.getUnmatched().get(0))
+                : Optional.empty();
+        System.err.println("sunder: " + missing.orElse(error.getMessage()));
+        if (missing.isPresent()) {
+            return ExitCode.USAGE;
+        }
         List<String> similar = error instanceof UnmatchedArgumentException unmatched
                 ? SimilarCommands.to(
                         unmatched.getUnmatched().get(0), commandLine().getCommandSpec())

@@ -1,13 +1,13 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.HuntProvider;
+import io.sunder.harness.campaign.Merge;
+import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.search.campaign.Merge;
-import io.sunder.harness.search.hunt.HuntShards;
-import io.sunder.harness.search.summary.CampaignReport;
-import io.sunder.harness.search.trial.UsageException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,18 +57,14 @@ final class MergeCommand implements Callable<Integer> {
         Merge merge = new Merge(shards);
         try (Console console = verbosity.open()) {
             console.progressIfSlow("merging " + shards.size() + " directories");
-            CampaignReport report =
-                    merge.into(directory, compare.directory, baseline.read(), hunt -> mergeHunt(hunt, console));
+            CampaignReport report = merge.into(
+                    directory,
+                    compare.directory,
+                    baseline.read(),
+                    hunt -> Extensions.required(HuntProvider.class, Term.COMMAND, "hunt")
+                            .merge(hunt, shards, directory, console));
             CampaignOutput.print(directory, report, console);
             return CampaignOutput.exitCode(report);
-        }
-    }
-
-    private CampaignReport mergeHunt(Merge merge, Console console) throws IOException {
-        try {
-            return HuntShards.merge(merge, shards, directory, console);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,6 +1,11 @@
 package io.sunder.harness.cli;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.Reproduction;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.cli.option.DebugOptions;
 import io.sunder.harness.cli.option.ExitCode;
@@ -9,22 +14,17 @@ import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.SimulationSummary;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.trial.Reproduction;
-import io.sunder.harness.search.trial.SavedRun;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialRunner;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         UsageException.requireAtLeast(1, "--times", times);
         if (times == 1) {
-            SimulatedRun.expectFew();
+            Runtimes.all().forEach(ClusterRuntime::expectFewRuns);
         }
         ImageSettings named = ImageSettings.of(options.runtime.choice().images(), Map.of(), Map.of());
         if (!targets.isEmpty() && !named.equals(named.forOtherTargets())) {
@@ -122,10 +122,10 @@ final class ReplayCommand implements Callable<Integer> {
                     + saved.outcome().json() + "; looking for " + reproduction.symptom() + ")");
             options.prepare(saved, console);
             debug.announce(console);
-            TrialRunner runner = new TrialRunner(shutdown.runs());
+            ParallelRunner runner = new ParallelRunner(shutdown.runs());
             for (int number = 1; number <= times && !runner.isStopped(); number++) {
                 console.progress("replay " + number + " of " + times);
-                Optional<TrialResult> replay = reproduction.replay(runner, trial(saved, number));
+                Optional<RunSummary> replay = reproduction.replay(runner, trial(saved, number));
                 console.print(replay.isPresent() ? reproduction.lastRow(times) : "stopped");
                 replay.flatMap(reproduction::comparison)
                         .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines())
@@ -156,19 +156,19 @@ final class ReplayCommand implements Callable<Integer> {
         try (Console console = verbosity.open(json);
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             options.prepare(saved, console);
-            TrialRunner runner = new TrialRunner(shutdown.runs());
+            ParallelRunner runner = new ParallelRunner(shutdown.runs());
             Scenario scenario = saved.scenario(options.exact);
             for (Map.Entry<String, Reproduction> target : byTarget.entrySet()) {
                 Reproduction reproduction = target.getValue();
                 console.print("replay    " + saved.directory() + " on " + target.getKey());
                 for (int number = 0;
                         number < times
-                                && reproduction.replays().stream().limit(1).allMatch(TrialResult::hasVerdict);
+                                && reproduction.replays().stream().limit(1).allMatch(RunSummary::hasVerdict);
                         number++) {
                     RunSettings settings = saved.trial(
                                     scenario.withSeed(scenario.seed() + number), options.store.directory)
                             .settings();
-                    Trial trial = Trial.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
+                    PlannedRun trial = PlannedRun.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
                     reproduction
                             .replay(runner, trial.withFollowUp(FollowUp.REPORT))
                             .ifPresent(replay -> console.print(reproduction.lastRow(times)));
@@ -187,13 +187,13 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
-    private Trial trial(SavedRun saved, int number) {
+    private PlannedRun trial(SavedRun saved, int number) {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
         boolean variesSeed =
                 saved.runtime().replaysExactly() && saved.exactScenario().isEmpty();
-        Trial trial = saved.trial(
+        PlannedRun trial = saved.trial(
                 variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
-        return Trial.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
+        return PlannedRun.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
     }
 
     private static void saveConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
@@ -206,7 +206,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
     static int exitCode(Reproduction reproduction, int times) {
-        List<TrialResult> replays = reproduction.replays();
+        List<RunSummary> replays = reproduction.replays();
         boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
         return replays.stream()
                 .map(replay -> diverged && replay.hasVerdict() ? ExitCode.UNKNOWN : ExitCode.of(replay.status()))

@@ -1,14 +1,14 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.runs.Reproduction;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
-import io.sunder.harness.search.trial.Reproduction;
-import io.sunder.harness.search.trial.SavedRun;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ReplayOutput {
         rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
                 .ifPresent(simulation -> summary.addAll(Rank.IMPORTANT, "evidence", simulation.confirmation(), 2));
-        for (TrialResult replay : reproduction.kept()) {
+        for (RunSummary replay : reproduction.kept()) {
             console.print(
                     "kept      " + replay.runPath() + "  (" + replay.status().json() + ")");
             if (console.isVerbose()) {
@@ -55,7 +55,7 @@ final class ReplayOutput {
                         .ifPresent(run -> NextCommands.addForRun(
                                 summary,
                                 run,
-                                replay.status() == TrialResult.Status.INVALID
+                                replay.status() == RunSummary.Status.INVALID
                                         || replay.guarantees().hasAllowedDamage())));
         console.conclude(summary);
     }

@@ -1,7 +1,9 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.RunResult;
-import io.sunder.harness.ScenarioRunner;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.option.DebugOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -9,16 +11,18 @@ import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
-import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.run.SimulatedRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.runtime.simulation.WorkerInstallation;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runner.ScenarioRunner;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.ReproducedBug;
@@ -26,13 +30,9 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialKey;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Printable;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -124,7 +124,7 @@ final class RunCommand implements Callable<Integer> {
             System.out.print(describes(resolved.text, effective) ? resolved.text : ScenarioWriter.text(effective));
             return ExitCode.VALID;
         }
-        SimulatedRun.expectFew();
+        resolved.settings.runtime().expectFewRuns();
         Interruption stop = new Interruption();
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown(stop)) {
@@ -147,7 +147,7 @@ final class RunCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown(stop)) {
             do {
                 shutdown.exitWith(ExitCode.UNKNOWN);
-                WorkerInstallation.forgetLocalBuilds();
+                Runtimes.all().forEach(ClusterRuntime::forgetLocalBuilds);
                 try {
                     execute(resolve(ScenarioFile.text(file)), known, console, stop, shutdown);
                 } catch (SunderException e) {
@@ -224,12 +224,12 @@ final class RunCommand implements Callable<Integer> {
     /** Prints the verdict, and returns its exit code. */
     private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
         RunSettings settings = resolved.settings;
-        TrialKey key = Trial.of(settings).key();
-        TrialResult classified =
-                TrialResult.of(key, ExpectedVerdict.VALID, result).against(known);
+        RunKey key = PlannedRun.of(settings).key();
+        RunSummary classified =
+                RunSummary.of(key, ExpectedVerdict.VALID, result).against(known);
         RunOutput output = new RunOutput(console, result.verdict());
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
-        output.expecting(TrialResult.of(key, settings.scenario().expected(), result)
+        output.expecting(RunSummary.of(key, settings.scenario().expected(), result)
                         .against(known))
                 .comparing(classified, known)
                 .printVerdict(result.directory());

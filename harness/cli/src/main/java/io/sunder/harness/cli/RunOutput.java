@@ -1,9 +1,13 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
@@ -11,10 +15,6 @@ import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ReproducedBug;
-import io.sunder.harness.search.summary.FindingSummary;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialResult.Category;
-import io.sunder.harness.search.trial.TrialResult.Status;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -25,12 +25,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Prints the end of a single run: its details if they were requested, its verdict, and the next commands. */
-final class RunOutput {
+public final class RunOutput {
     private final Console console;
     private final Verdict verdict;
     private final TerminalSummary summary;
 
-    RunOutput(Console console, Verdict verdict) {
+    public RunOutput(Console console, Verdict verdict) {
         this.console = console;
         this.verdict = verdict;
         this.summary = TerminalVerdict.of(verdict);
@@ -44,7 +44,7 @@ final class RunOutput {
     }
 
     /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
-    RunOutput expecting(TrialResult result) {
+    RunOutput expecting(RunSummary result) {
         if (result.expected() != Status.VALID) {
             summary.add(Rank.IMPORTANT, "expected", describeExpectation(result));
         }
@@ -52,7 +52,7 @@ final class RunOutput {
     }
 
     /** Says whether a campaign would accept the result. */
-    static String describeExpectation(TrialResult result) {
+    static String describeExpectation(RunSummary result) {
         String expected = result.expected().json();
         if (result.category() == Category.AS_EXPECTED) {
             return expected + ": the scenario is meant to have this verdict";
@@ -84,7 +84,7 @@ final class RunOutput {
     }
 
     /** Adds which violations are known, or resemble a known bug. {@code known} has been applied to the result. */
-    RunOutput comparing(TrialResult result, Baseline known) {
+    RunOutput comparing(RunSummary result, Baseline known) {
         List<String> parts = new ArrayList<>();
         if (!result.tickets().isEmpty()) {
             parts.add("matches " + String.join(", ", result.tickets())
@@ -105,12 +105,12 @@ final class RunOutput {
     }
 
     /** Prints the verdict, which does not have to wait for the automatic replay and the report. */
-    void printVerdict(RunDirectory run) {
+    public void printVerdict(RunDirectory run) {
         console.conclude(summary.leaveRoomFor(sequel(run, verdict, true)));
     }
 
     /** Prints what follows the verdict once the run's directory is complete. */
-    static void printSequel(Console console, RunDirectory run, Verdict verdict) {
+    public static void printSequel(Console console, RunDirectory run, Verdict verdict) {
         console.endPhase();
         SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID)
                 .filter(SimulationSummary::diverged)

@@ -1,28 +1,28 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.Proportion;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.shrink.ShrinkDirectory;
+import io.sunder.harness.campaign.shrink.ShrinkListener;
+import io.sunder.harness.campaign.shrink.ShrinkReport;
+import io.sunder.harness.campaign.shrink.ShrinkResult;
+import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
+import io.sunder.harness.campaign.shrink.ShrinkTask;
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
-import io.sunder.harness.runtime.simulation.WorkerHosts;
-import io.sunder.harness.search.shrink.ShrinkDirectory;
-import io.sunder.harness.search.shrink.ShrinkListener;
-import io.sunder.harness.search.shrink.ShrinkReport;
-import io.sunder.harness.search.shrink.ShrinkResult;
-import io.sunder.harness.search.shrink.ShrinkResult.Decision;
-import io.sunder.harness.search.shrink.ShrinkTask;
-import io.sunder.harness.search.trial.Proportion;
-import io.sunder.harness.search.trial.SavedRun;
-import io.sunder.harness.search.trial.TimeBudget;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialRunner;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ final class ShrinkCommand implements Callable<Integer> {
             if (!budget.isZero()) {
                 options.prepare(task.run(), console);
             }
-            TrialRunner runner = new TrialRunner(shutdown.runs());
+            ParallelRunner runner = new ParallelRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
             Optional<ShrinkTask> simulated = !task.run().runtime().replaysExactly()
                             && options.runtime.choice().runtime().isEmpty()
@@ -193,12 +193,15 @@ final class ShrinkCommand implements Callable<Integer> {
             throw new UsageException(saved.directory() + " is "
                     + saved.outcome().json() + ": there is no violation, loss or duplicate to reproduce");
         }
-        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, WorkerHosts.parallelism());
+        int jobs = Runtimes.findForExactReplay()
+                .map(runtime -> runtime.parallelism().orElse(1))
+                .orElse(1);
+        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, jobs);
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {
         @Override
-        public void completed(TrialResult result, Proportion rate, Duration remaining) {
+        public void completed(RunSummary result, Proportion rate, Duration remaining) {
             long seconds = Math.max(0, remaining.toSeconds());
             console.detail(("trial     " + result.status().json() + "  " + result.message()).stripTrailing());
             console.progress(String.format(

@@ -1,7 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.RunResult;
-import io.sunder.harness.ScenarioRunner;
 import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -9,15 +7,17 @@ import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.cli.up.UpListener;
 import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.search.trial.UsageException;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

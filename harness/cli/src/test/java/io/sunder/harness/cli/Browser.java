@@ -25,11 +25,11 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
 /** A headless Chromium from the PATH. */
-final class Browser implements AutoCloseable {
-    final ChromeDriver driver;
+public final class Browser implements AutoCloseable {
+    public final ChromeDriver driver;
 
     /** Starts the browser, or skips the test if none is installed. The nightly tier installs one. */
-    Browser() {
+    public Browser() {
         ChromeOptions options = new ChromeOptions()
                 .setBinary(onPath("chromium", "chromium-browser", "google-chrome"))
                 .addArguments(
@@ -63,13 +63,13 @@ final class Browser implements AutoCloseable {
                 });
     }
 
-    void open(Path page) {
+    public void open(Path page) {
         driver.get("about:blank");
         driver.get(page.toUri().toString());
         awaitDrawn();
     }
 
-    void awaitDrawn() {
+    public void awaitDrawn() {
         await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
             assertEquals(List.of(), errors());
             return !all("body[data-ready]").isEmpty();
@@ -90,32 +90,32 @@ final class Browser implements AutoCloseable {
     }
 
     /** Opens the tab of the run report whose panel has the given id. */
-    void tab(String id) {
+    public void tab(String id) {
         one("#tab-" + id).sendKeys(Keys.ENTER);
     }
 
     /** Saves the window as {@code target/screenshots/NAME.png}, for people to look at. */
-    void screenshot(String name) throws IOException {
+    public void screenshot(String name) throws IOException {
         Path directory = Files.createDirectories(Path.of("target", "screenshots"));
         Files.write(directory.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }
 
     /** Returns the text of each matching element, also of those that are scrolled out of view. */
-    List<String> texts(String selector) {
+    public List<String> texts(String selector) {
         List<?> texts = (List<?>) driver.executeScript(
                 "return [...document.querySelectorAll(arguments[0])].map(node => node.textContent)", selector);
         return texts.stream().map(String::valueOf).toList();
     }
 
-    WebElement one(String selector) {
+    public WebElement one(String selector) {
         return driver.findElement(By.cssSelector(selector));
     }
 
-    List<WebElement> all(String selector) {
+    public List<WebElement> all(String selector) {
         return driver.findElements(By.cssSelector(selector));
     }
 
-    String text(String selector) {
+    public String text(String selector) {
         return one(selector).getText();
     }
 
@@ -139,7 +139,7 @@ final class Browser implements AutoCloseable {
     /**
      * Returns what axe-core finds wrong with the page, in the light and the dark scheme, and in each of its tabs.
      */
-    List<String> accessibilityViolations(int width) {
+    public List<String> accessibilityViolations(int width) {
         driver.executeScript(HtmlTemplates.resource("/axe.min.js"));
         List<String> violations = new ArrayList<>();
         for (String scheme : List.of("light", "dark")) {
@@ -163,7 +163,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the console messages since the last call. */
-    List<String> errors() {
+    public List<String> errors() {
         return driver.manage().logs().get("browser").getAll().stream()
                 .map(Object::toString)
                 .toList();

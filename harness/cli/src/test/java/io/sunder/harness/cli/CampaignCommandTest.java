@@ -3,14 +3,14 @@ package io.sunder.harness.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.runs.DirectoryLock;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.search.campaign.Seeds;
-import io.sunder.harness.search.trial.DirectoryLock;
-import io.sunder.harness.search.trial.Results;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialResult.Status;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class CampaignCommandTest {
                 CampaignOutput.exitCode(List.of(result(Status.INVALID), result(Status.HARNESS_ERROR)), 2));
     }
 
-    private static TrialResult result(Status status) {
+    private static RunSummary result(Status status) {
         return Results.of("a", 1, status, Map.of());
     }
 }

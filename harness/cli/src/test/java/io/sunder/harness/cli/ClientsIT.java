@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.ReusableCluster;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.ScheduleEnd;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -21,7 +21,7 @@ import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.adapter.AdapterCheck;
 import io.sunder.workloads.adapter.AdapterCheck.StepResult;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +43,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the documented adapters and an old Java client against one Kafka cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("clients")
-class ClientsIT {
-    static final Path EXAMPLES = Path.of("../../docs/examples").toAbsolutePath().normalize();
+public class ClientsIT {
+    public static final Path EXAMPLES =
+            Path.of("../../docs/examples").toAbsolutePath().normalize();
 
     /** The scenario's own faults cause a retry only by chance, so this fault forces one. */
     private static final String LOST_ANSWER = """
@@ -65,7 +66,7 @@ class ClientsIT {
     private Optional<ReusableCluster> cluster = Optional.empty();
 
     /** Returns the path of a program that {@code .ci/clients} installed. */
-    static String installed(String name) {
+    public static String installed(String name) {
         String home = System.getenv("SUNDER_CLIENTS");
         assumeTrue(home != null, "export SUNDER_CLIENTS=$(.ci/clients) to test clients in Python and Go");
         return Path.of(home, "bin", name).toString();

@@ -3,12 +3,12 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.ReusableCluster;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.search.trial.ResultFile;
-import io.sunder.harness.search.trial.Results;
 import io.sunder.histories.RequiresLinux;
 import java.io.File;
 import java.io.IOException;

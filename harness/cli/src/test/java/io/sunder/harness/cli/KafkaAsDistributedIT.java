@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.MavenClassPath;
 import java.io.IOException;
 import java.nio.file.Files;

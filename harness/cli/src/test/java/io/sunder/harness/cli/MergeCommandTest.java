@@ -3,10 +3,10 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.search.trial.ResultFile;
-import io.sunder.harness.search.trial.Results;
-import io.sunder.harness.search.trial.TrialResult.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.sunder.harness.cli;
 
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.process.ProcessRuntime;
 import org.junit.jupiter.api.Assumptions;

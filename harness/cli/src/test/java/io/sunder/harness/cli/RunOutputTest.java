@@ -2,11 +2,11 @@ package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.RunResult;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
-import io.sunder.harness.search.trial.TrialKey;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class RunOutputTest {
         RunResult run = RunResult.of(
                 RunDirectory.of(folder), HistoryCheck.examine(Path.of("../../histories/examples/lost-write.jsonl")));
         return RunOutput.describeExpectation(
-                TrialResult.of(new TrialKey("s", 1), new ExpectedVerdict(verdict, Set.of(anomalies)), run));
+                RunSummary.of(new RunKey("s", 1), new ExpectedVerdict(verdict, Set.of(anomalies)), run));
     }
 
     @Test

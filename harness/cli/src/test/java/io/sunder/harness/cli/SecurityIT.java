@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStream;
+import io.sunder.extension.application.CopyApplication;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;

@@ -156,23 +156,23 @@ public final class SunderProcess implements AutoCloseable {
     /** The exit code and output of a finished command. */
     public record Ended(int exitCode, String output) {}
 
-    Ended await(Duration limit) throws IOException, InterruptedException {
+    public Ended await(Duration limit) throws IOException, InterruptedException {
         if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
             Assertions.fail("still running after " + limit + ":\n" + output());
         }
         return new Ended(process.exitValue(), output());
     }
 
-    String output() throws IOException {
+    public String output() throws IOException {
         return Files.readString(output);
     }
 
-    ProcessHandle handle() {
+    public ProcessHandle handle() {
         return process.toHandle();
     }
 
     /** Sends a signal, such as {@code INT}. */
-    void signal(String name) throws IOException, InterruptedException {
+    public void signal(String name) throws IOException, InterruptedException {
         new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
                 .start()
                 .waitFor();

@@ -2,10 +2,10 @@ package io.sunder.harness.broker;
 
 import io.sunder.harness.broker.metadata.KafkaMetadataDecoder;
 import io.sunder.harness.broker.metadata.MetadataDecoder;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ClassPathCache;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.MavenClassPath;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import java.io.IOException;

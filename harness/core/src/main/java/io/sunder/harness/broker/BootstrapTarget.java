@@ -3,7 +3,7 @@ package io.sunder.harness.broker;
 import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.broker.Target.NotReady;
 import io.sunder.harness.broker.Target.RecoveryCriterion;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;

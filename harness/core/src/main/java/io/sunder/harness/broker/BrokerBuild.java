@@ -1,6 +1,6 @@
 package io.sunder.harness.broker;
 
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,8 +42,8 @@ final class BrokerBuild {
             build.descendants().forEach(ProcessHandle::destroy);
             throw ClusterException.interrupted("building the built-in broker", e);
         }
-        byte[] output = ClusterException.wrapIo(
-                "the built-in broker cannot be found", build.getInputStream()::readAllBytes);
+        byte[] output =
+                ClusterException.wrapIo("the built-in broker cannot be found", build.getInputStream()::readAllBytes);
         return Path.of(new String(output, StandardCharsets.UTF_8).strip());
     }
 }

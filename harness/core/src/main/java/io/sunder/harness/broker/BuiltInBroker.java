@@ -2,8 +2,8 @@ package io.sunder.harness.broker;
 
 import io.sunder.harness.broker.metadata.BuiltInMetadataDecoder;
 import io.sunder.harness.broker.metadata.MetadataDecoder;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import java.nio.file.Files;
 import java.nio.file.Path;

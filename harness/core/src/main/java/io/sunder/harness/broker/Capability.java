@@ -1,6 +1,11 @@
 package io.sunder.harness.broker;
 
-/** Something that a fault or a workload may require, and that a target, its configuration or a runtime may lack. */
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Something that a target, its configuration or a runtime offers. What a fault asks of a cluster is a {@code
+ * Requirement}, which often names one of these.
+ */
 public enum Capability {
     // Each target declares these.
     MANAGED_KAFKA("Apache Kafka, started by Sunder"),
@@ -40,5 +45,14 @@ public enum Capability {
     /** Returns the text that completes the sentence "the fault needs ...". */
     public String description() {
         return description;
+    }
+
+    /** Returns the capability to which the API that a workload requires belongs. */
+    public static Capability providing(ApiKeys api) {
+        return switch (api) {
+            case END_TXN -> TRANSACTIONS;
+            case SHARE_FETCH -> SHARE_GROUPS;
+            default -> throw new IllegalArgumentException("no capability provides " + api.name);
+        };
     }
 }

@@ -1,6 +1,6 @@
 package io.sunder.harness.broker;
 
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.sunder.harness.broker;
 
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.sunder.harness.broker;
 
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.proxy.frame.FieldSpec;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.harness.proxy.frame.NewerVersions.Definition;

@@ -1,6 +1,6 @@
 package io.sunder.harness.broker;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.io.yaml.YamlValue;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.sunder.harness.broker.BootstrapTarget;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;

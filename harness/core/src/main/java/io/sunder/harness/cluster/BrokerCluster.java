@@ -7,7 +7,7 @@ import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.metadata.QuorumClient;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.proxy.frame.NewerVersions;

@@ -3,8 +3,8 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeRecipe;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -363,11 +363,6 @@ public abstract class ClusterNode {
     public void writeFile(String name, String text) {
         Path file = files.directory().resolve(name);
         ClusterException.wrapIo(file + " cannot be written", () -> AtomicFile.write(file, text));
-    }
-
-    /** Returns the node's simulated disk and scheduler, or throws {@link ClusterException} if it is not simulated. */
-    public SimulatedMachine machine() {
-        throw new ClusterException(node + " is not simulated; use --runtime simulation");
     }
 
     /** Returns the broker's size-limited disk. Requires {@link ClusterSpec.FaultSupport#diskBytes}. */

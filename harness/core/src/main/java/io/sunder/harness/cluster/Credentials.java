@@ -34,7 +34,7 @@ public final class Credentials {
     /**
      * Generates what a cluster needs. The certificate names every host under which a broker is advertised.
      *
-     * @throws io.sunder.harness.io.files.ClusterException if the certificate cannot be created
+     * @throws io.sunder.harness.error.ClusterException if the certificate cannot be created
      */
     public static Credentials generate(Security security, Addresses addresses) {
         Map<User, String> passwords = new EnumMap<>(User.class);

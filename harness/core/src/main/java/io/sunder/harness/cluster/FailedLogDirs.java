@@ -1,7 +1,7 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.broker.LogDirs;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;

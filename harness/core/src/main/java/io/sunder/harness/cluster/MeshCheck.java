@@ -3,7 +3,7 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.NodeLayout.Purpose;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;

@@ -1,6 +1,6 @@
 package io.sunder.harness.cluster;
 
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 
 /**
  * Thrown when nodes are running but not serving by the deadline. Unlike other cluster failures, this may be a bug in

@@ -1,8 +1,8 @@
 package io.sunder.harness.cluster;
 
 import io.sunder.harness.broker.Node;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.sunder.harness.cluster;
 
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.io.InputStream;

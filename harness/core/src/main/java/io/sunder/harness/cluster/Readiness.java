@@ -3,7 +3,7 @@ package io.sunder.harness.cluster;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Target.NotReady;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;

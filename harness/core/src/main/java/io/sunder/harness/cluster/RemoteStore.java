@@ -2,7 +2,7 @@ package io.sunder.harness.cluster;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Node;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.io.console.ClusterProgress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,7 +12,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * One execution of a user's program, with all processes that it starts. It does not outlive this JVM. Not thread-safe.
- * Methods throw {@link io.sunder.harness.io.files.ClusterException} if they fail or time out.
+ * Methods throw {@link io.sunder.harness.error.ClusterException} if they fail or time out.
  */
 public interface RunningProgram {
     /** Returns the exit status, or empty while the program is running or paused. */
@@ -34,7 +33,7 @@ public interface RunningProgram {
     void kill();
 
     /**
-     * The machine on which programs run. Methods throw {@link io.sunder.harness.io.files.ClusterException} if they
+     * The machine on which programs run. Methods throw {@link io.sunder.harness.error.ClusterException} if they
      * fail.
      */
     interface Host {
@@ -57,9 +56,6 @@ public interface RunningProgram {
          * Reports the effects of the programs that start from now on, and returns false if the host cannot see them.
          */
         boolean observe(EffectObserver observer);
-
-        /** Returns the scheduler of the programs that are started with a name, if they are simulated. */
-        Optional<SimulatedScheduler> scheduler(String name);
     }
 
     /** See {@link Host#outside}. */

@@ -2,8 +2,8 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.ParseErrors;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.history.InstanceNames;

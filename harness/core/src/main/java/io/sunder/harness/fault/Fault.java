@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /**
  * An immutable description of a fault and its targets, which may still be roles. Each fault is one class that reads and
  * writes its YAML ({@link FaultKind}, {@link #yaml}), makes its {@link Declaration} and creates its {@link Injection}.
- * {@code FaultKinds} lists all faults.
+ * {@code FaultKinds} lists the faults of the core, and a {@link FaultProvider} adds others.
  */
 public interface Fault {
     /** Returns the kind, which defines the fault's name in schedules and its parser. */

@@ -1,9 +1,9 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.application.Instance;
 import io.sunder.harness.broker.Node.Role;
 import io.sunder.harness.broker.Target.Replication;
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.histories.history.InstanceNames;
 import io.sunder.histories.history.event.FaultEffects;

@@ -1,9 +1,9 @@
 package io.sunder.harness.fault;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ParseErrors;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import java.util.Optional;

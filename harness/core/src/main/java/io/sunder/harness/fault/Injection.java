@@ -1,11 +1,8 @@
 package io.sunder.harness.fault;
 
 import io.sunder.histories.history.event.FaultEffects;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * A fault with resolved targets, applied to a running cluster. It is called from one thread at a time: {@link #start()}
@@ -52,25 +49,4 @@ public interface Injection {
      * @throws RuntimeException if the fault may still be active; the message says what is left
      */
     void heal();
-
-    /**
-     * Heals every item, even if some fail.
-     *
-     * @throws RuntimeException the first failure, with the later ones suppressed
-     */
-    static <T> void healEach(Collection<T> items, Consumer<T> heal) {
-        List<RuntimeException> failures = new ArrayList<>();
-        for (T one : List.copyOf(items)) {
-            try {
-                heal.accept(one);
-            } catch (RuntimeException e) {
-                failures.add(e);
-            }
-        }
-        if (!failures.isEmpty()) {
-            RuntimeException first = failures.get(0);
-            failures.stream().skip(1).filter(other -> other != first).forEach(first::addSuppressed);
-            throw first;
-        }
-    }
 }

@@ -1,6 +1,6 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.application.Instance;
+import io.sunder.harness.cluster.Instance;
 import io.sunder.histories.history.InstanceNames;
 import java.util.List;
 import java.util.Optional;

@@ -1,32 +1,30 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.error.BestEffort;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.Capabilities;
-import io.sunder.harness.fault.Injection;
 import io.sunder.harness.run.admin.ClusterAdmin;
-import io.sunder.harness.run.application.ApplicationPart;
-import io.sunder.harness.run.part.AgedTransactionalIds;
 import io.sunder.harness.run.part.BrokerComparison;
 import io.sunder.harness.run.part.CoordinatorQueries;
 import io.sunder.harness.run.part.ExternalFinalRead;
-import io.sunder.harness.run.part.MetadataWorkload;
-import io.sunder.harness.run.part.RemotePrefixes;
 import io.sunder.harness.run.phase.ActiveRun;
 import io.sunder.harness.run.phase.RunPart;
+import io.sunder.harness.run.phase.RunPartProvider;
 import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.scenario.Scenario;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** The registry of all {@link RunPart}s. Each step is passed to all parts, in the order of the list. */
+/**
+ * All {@link RunPart}s of a run. Each step is passed to those of the extensions, and then to the core's own, which so
+ * collect their evidence last.
+ */
 final class RunParts implements RunPart {
-    private final List<RunPart> parts = List.of(
-            new RemotePrefixes.Part(),
-            new MetadataWorkload.Part(),
-            new ApplicationPart(),
-            new CoordinatorQueries.Part(),
-            new AgedTransactionalIds.Part(),
-            new ExternalFinalRead.Part(),
-            new BrokerComparison.Part());
+    private final List<RunPart> parts = Stream.concat(
+                    Extensions.of(RunPartProvider.class).stream().flatMap(provider -> provider.newParts().stream()),
+                    Stream.of(new CoordinatorQueries.Part(), new ExternalFinalRead.Part(), new BrokerComparison.Part()))
+            .toList();
 
     @Override
     public List<Mismatch> validate(Scenario scenario, Capabilities cluster) {
@@ -79,6 +77,6 @@ final class RunParts implements RunPart {
 
     @Override
     public void close() {
-        Injection.healEach(parts, RunPart::close);
+        BestEffort.forEach(parts, RunPart::close);
     }
 }

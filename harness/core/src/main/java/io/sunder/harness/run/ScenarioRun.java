@@ -2,13 +2,13 @@ package io.sunder.harness.run;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.evidence.ServerLogs;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.directory.RunDirectory.RunLog;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.ContractObserver;
 import io.sunder.harness.run.observe.ControllerObserver;
 import io.sunder.harness.run.observe.NodeJournal;
@@ -31,6 +31,7 @@ import io.sunder.harness.run.plan.RunProvenance;
 import io.sunder.harness.run.plan.RunWorkload;
 import io.sunder.harness.run.plan.TopicContracts;
 import io.sunder.harness.run.plan.UncheckedRun;
+import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.HistoryHeader;
@@ -68,8 +69,8 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         boolean inWorker = run.settings().runtime().runsInWorker();
         run.directory().showLive(List.of(inWorker ? "simulating" : "starting the cluster"));
         try {
-            if (inWorker) {
-                SimulatedRun.record(run, written);
+            if (run.settings().runtime() instanceof WorkerRuntime worker) {
+                worker.record(run, written);
                 run.stop().awaitingCheck(new UncheckedRun(run.directory(), () -> {}));
             } else {
                 record(listener);
@@ -80,7 +81,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
     }
 
     /** Starts a cluster, records the history of the scenario on it, and stops it. */
-    void record(RunListener listener) throws InterruptedException {
+    public void record(RunListener listener) throws InterruptedException {
         Console console = run.console();
         RunLog log = new RunLog(run.directory().log());
         try {

@@ -5,18 +5,22 @@ import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.io.yaml.DurationText;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.JvmSizing;
 import io.sunder.harness.run.plan.MetadataLevel;
 import io.sunder.harness.run.plan.Mismatch;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.TopicRules;
+import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.NodeJvm;
 import io.sunder.harness.scenario.Scenario;
@@ -31,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 /** Refuses a scenario that cannot run, before anything is started. */
@@ -49,10 +55,11 @@ public final class Validation {
     public static void require(RunSettings settings) {
         Scenario scenario = settings.scenario();
         ClusterRuntime runtime = settings.runtime();
+        requireExtensions(scenario);
         runtime.requireFits(settings.engine());
         settings.requireKnownProperties();
-        if (runtime.runsInWorker()) {
-            SimulatedRun.requireSupported(settings);
+        if (runtime instanceof WorkerRuntime worker) {
+            worker.requireSupported(settings);
         }
         require(scenario, ScenarioCapabilities.of(scenario, runtime.capabilities()));
         ClientChoice.requireWorkloadSupported(scenario);
@@ -65,6 +72,21 @@ public final class Validation {
                                 + " in which the cluster must become ready; shorten it, or raise --ready-timeout");
             }
         }
+    }
+
+    /** The core knows these settings, but would not test what they ask for without their extension. */
+    private static void requireExtensions(Scenario scenario) {
+        Stream<String> names = Stream.of(
+                        scenario.workload().entries().keySet().stream(),
+                        scenario.cluster().properties().keySet().stream().map(ClusterSpec::name),
+                        scenario.topics().stream().flatMap(topic -> topic.config().keySet().stream()))
+                .flatMap(Function.identity());
+        Mismatch.refuse(
+                scenario,
+                names.distinct()
+                        .flatMap(name -> BundledExtensions.whyMissing(Term.SETTING, name).stream())
+                        .map(Mismatch::new)
+                        .toList());
     }
 
     private static void requireClaimCheckable(Scenario scenario) {
@@ -120,14 +142,13 @@ public final class Validation {
                         "the workload " + kind.name() + " needs " + capability.description() + ": " + advice));
             }
         };
-        kind.feature().ifPresent(feature -> {
-            switch (feature) {
-                case TRANSACTIONS -> need.accept(Capability.TRANSACTIONS, USE_KAFKA);
-                case SHARE_GROUPS ->
-                    need.accept(
-                            Capability.SHARE_GROUPS, USE_KAFKA + ", 4.2 or later, where they are enabled by default");
-            }
-        });
+        kind.requiredApi()
+                .map(Capability::providing)
+                .ifPresent(capability -> need.accept(
+                        capability,
+                        capability == Capability.SHARE_GROUPS
+                                ? USE_KAFKA + ", 4.2 or later, where they are enabled by default"
+                                : USE_KAFKA));
         if (!kind.coordinatorTopics().isEmpty()) {
             need.accept(Capability.CONSUMER_GROUPS, USE_KAFKA);
         } else if (workload.get(Workload.CONSUMER).containsKey(ConsumerConfig.GROUP_ID_CONFIG)) {
@@ -201,7 +222,7 @@ public final class Validation {
         if (!cluster.has(Capability.SIMULATED_MACHINES)) {
             scenario.nemesis().stream()
                     .flatMap(nemesis -> nemesis.kinds().stream())
-                    .filter(NemesisKind::needsSimulation)
+                    .filter(kind -> kind.has(NemesisKind.Trait.NEEDS_SIMULATION))
                     .forEach(kind -> found.add(new Mismatch("its nemesis '" + kind.label() + "' needs "
                             + Capability.SIMULATED_MACHINES.description())));
         }

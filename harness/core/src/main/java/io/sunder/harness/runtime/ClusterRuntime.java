@@ -1,9 +1,13 @@
 package io.sunder.harness.runtime;
 
 import io.sunder.harness.broker.Capability;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.yaml.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -32,6 +36,17 @@ public interface ClusterRuntime {
     /** Prepares what all runs share, so that a command with many runs fails only once if that is impossible. */
     default void prepare(Console console) {}
 
+    /** Returns why this machine cannot use the runtime, for a command that then chooses another. It may pull an image. */
+    default Optional<String> whyUnavailable(ClusterProgress progress) {
+        return Optional.empty();
+    }
+
+    /** Announces that this JVM ends after a few runs, so that a fast start matters more than fast runs. */
+    default void expectFewRuns() {}
+
+    /** Makes the next run read the jars of local builds again, because the user may have rebuilt them. */
+    default void forgetLocalBuilds() {}
+
     /** Throws a {@link ScenarioException} if the nodes could not connect to a link engine. */
     default void requireFits(LinkEngine engine) {}
 
@@ -52,6 +67,16 @@ public interface ClusterRuntime {
     /** Returns whether a scenario and a seed determine the history, so that one trial replaces a rate. */
     default boolean replaysExactly() {
         return false;
+    }
+
+    /**
+     * Describes the first step in which two runs of a runtime that {@linkplain #replaysExactly replays exactly} differ.
+     *
+     * @param original the file with the steps of one run
+     * @return a line for each run; empty if the recorded steps are the same
+     */
+    default List<String> firstDifferentSteps(Path original, Path replay) throws IOException {
+        return List.of();
     }
 
     /**

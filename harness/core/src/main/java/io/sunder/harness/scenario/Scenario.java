@@ -6,6 +6,8 @@ import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RemoteStore;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
@@ -13,8 +15,6 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Percentile;
@@ -242,7 +242,9 @@ public record Scenario(
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */
     public boolean needsSimulation() {
         return faults.stream().anyMatch(spec -> spec.fault().kind().needsSimulation())
-                || nemesis.stream().flatMap(spec -> spec.kinds().stream()).anyMatch(NemesisKind::needsSimulation);
+                || nemesis.stream()
+                        .flatMap(spec -> spec.kinds().stream())
+                        .anyMatch(kind -> kind.has(NemesisKind.Trait.NEEDS_SIMULATION));
     }
 
     /** Returns the partitions that the run starts with, as {@code topic-number}. */
@@ -317,8 +319,11 @@ public record Scenario(
         if (nemesis.isEmpty()) {
             return this;
         }
-        if (instances() == 0 && nemesis.get().kinds().contains(NemesisKind.INSTANCE)) {
-            throw new ScenarioException(name, "random faults of the kind 'instance' need the workload 'application'");
+        for (NemesisKind kind : nemesis.get().kinds()) {
+            if (instances() == 0 && kind.has(NemesisKind.Trait.NEEDS_INSTANCES)) {
+                throw new ScenarioException(
+                        name, "random faults of the kind '" + kind.label() + "' need the workload 'application'");
+            }
         }
         List<FaultSpec> all = new ArrayList<>(faults);
         all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));

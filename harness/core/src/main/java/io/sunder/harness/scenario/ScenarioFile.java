@@ -2,11 +2,11 @@ package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Topology;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.nemesis.ScheduleReader;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.io.yaml.ParseErrors;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -79,11 +79,12 @@ public final class ScenarioFile {
     static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
         ParseErrors errors = new ParseErrors();
         Entries file = ScenarioSyntax.FILE.entries(root);
+        Optional.ofNullable(file.byKey().get("workload")).ifPresent(WorkloadParser::requireInstalled);
         var name = errors.read(() -> name(file.required("name")));
         ClusterSettings cluster = overrides.apply(cluster(file, errors));
         Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
         List<String> required = Optional.ofNullable(file.byKey().get("workload"))
-                .map(ApplicationParser::topicsOf)
+                .map(WorkloadParser::topicsOf)
                 .orElse(List.of());
         var topics = errors.read(() -> TopicSpec.parse(root, topicList, required, cluster));
         var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
@@ -123,7 +124,7 @@ public final class ScenarioFile {
     private static ClusterNames names(
             List<String> partitions, Optional<WorkloadSettings> workload, ClusterSettings cluster) {
         // An error in the workload must not cause follow-up errors in the faults.
-        List<String> internal = workload.map(one -> List.of(one.kind())).orElseGet(Workload::all).stream()
+        List<String> internal = workload.map(one -> List.of(one.kind())).orElse(WorkloadParser.ALL).stream()
                 .flatMap(kind -> cluster.internalTopics(kind).stream())
                 .toList();
         ClusterNames names = new ClusterNames(partitions, internal, cluster.brokers(), cluster.controllers());

@@ -1,6 +1,9 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.Extension;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.yaml.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The scenarios that are bundled with Sunder. */
+/**
+ * The scenarios that are installed with Sunder. Each is a resource {@code scenarios/NAME.yaml}. The core lists its own in
+ * {@code scenarios/index.txt}, and an extension lists its own in {@code scenarios/index-EXTENSION.txt}.
+ */
 public final class ScenarioLibrary {
     private static final String DIRECTORY = "/scenarios/";
     private static final String HEADING = "# ";
@@ -31,15 +37,31 @@ public final class ScenarioLibrary {
         String index = resource("index.txt")
                 .orElseThrow(() -> new IllegalStateException("the scenario library is missing from the class path"));
         Map<String, List<String>> groups = new LinkedHashMap<>();
-        List<String> group = new ArrayList<>();
-        for (String line : index.lines().toList()) {
-            if (line.startsWith(HEADING)) {
-                group = groups.computeIfAbsent(line.substring(HEADING.length()), heading -> new ArrayList<>());
-            } else if (!line.isBlank()) {
-                group.add(line);
-            }
+        addGroups(index, groups);
+        for (Extension extension : Extensions.all()) {
+            resource("index-" + extension.name() + ".txt").ifPresent(more -> addGroups(more, groups));
         }
         return groups;
+    }
+
+    private static void addGroups(String index, Map<String, List<String>> groups) {
+        String heading = "Other scenarios";
+        for (String line : index.lines().toList()) {
+            if (line.startsWith(HEADING)) {
+                heading = line.substring(HEADING.length());
+            } else if (!line.isBlank()) {
+                groups.computeIfAbsent(heading, any -> new ArrayList<>()).add(line);
+            }
+        }
+    }
+
+    /** Returns what to try instead of a name that is not in the library. */
+    public static String advice(String name) {
+        List<String> absent = BundledExtensions.absent();
+        return Suggestion.of(name, names()) + "'sunder list scenarios --all' shows all"
+                + (absent.isEmpty()
+                        ? ""
+                        : ", except those of the extensions that are not installed: " + String.join(", ", absent));
     }
 
     /** Returns the YAML of a scenario, or empty if the library has no scenario with this name. */
@@ -61,8 +83,7 @@ public final class ScenarioLibrary {
         if (bundled.isPresent()) {
             return bundled.get();
         }
-        String advice = Suggestion.of(fileOrName, names()) + "'sunder list scenarios --all' shows all";
-        throw new ScenarioException(fileOrName, "no such file, and no scenario of that name; " + advice);
+        throw new ScenarioException(fileOrName, "no such file, and no scenario of that name; " + advice(fileOrName));
     }
 
     private static Optional<String> resource(String name) {

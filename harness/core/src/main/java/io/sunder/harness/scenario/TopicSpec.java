@@ -42,7 +42,8 @@ public record TopicSpec(
         List<List<Integer>> replicas,
         Map<String, String> config,
         boolean existing) {
-    static final Syntax NAME = ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
+    public static final Syntax NAME =
+            ScalarSyntax.matching("(?!\\.\\.?$)[A-Za-z0-9._-]{1,249}", "is not a valid topic name");
 
     static final MappingSyntax SYNTAX = MappingSyntax.of(
             key("name", NAME, "The topic's name.").required(),

@@ -2,6 +2,9 @@ package io.sunder.harness.scenario;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.yaml.ConditionalSyntax;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.KeySyntax;
@@ -13,7 +16,6 @@ import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
-import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -26,7 +28,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Parses and writes the {@code workload} of a scenario. Each {@link Workload} defines its own settings. */
-final class WorkloadParser {
+public final class WorkloadParser {
+    /** The workloads of the core, and then those of the extensions. The first is the default. */
+    public static final List<Workload> ALL = Extensions.extend(
+            "workload",
+            Workload.all(),
+            WorkloadProvider.class,
+            provider -> List.of(provider.workload()),
+            Workload::name);
+
     private static final String NAME = "name";
 
     /** The syntax of a workload. Its name selects the other keys. */
@@ -36,24 +46,23 @@ final class WorkloadParser {
 
     private static Syntax syntax() {
         // If the name is unknown, the settings of every workload are accepted, to avoid follow-up errors.
-        Syntax named = mapping(Workload.all());
-        for (Workload workload : Workload.all()) {
+        Syntax named = mapping(ALL);
+        for (Workload workload : ALL) {
             Syntax own = new NamedSyntax("workload-" + workload.name(), mapping(List.of(workload)));
             named = new ConditionalSyntax(NAME, Optional.of(workload.name()), own, named);
         }
-        return new ConditionalSyntax(
-                NAME, Optional.empty(), named, mapping(Workload.all().subList(0, 1)));
+        return new ConditionalSyntax(NAME, Optional.empty(), named, mapping(ALL.subList(0, 1)));
     }
 
     private static MappingSyntax mapping(List<Workload> workloads) {
         Map<String, String> descriptions = new LinkedHashMap<>();
-        Workload.all().forEach(workload -> descriptions.put(workload.name(), workload.description()));
+        ALL.forEach(workload -> descriptions.put(workload.name(), workload.description()));
         Syntax name = new NamedSyntax("workload-name", ScalarSyntax.described(descriptions, "is not a workload"));
         Map<String, KeySyntax> keys = new LinkedHashMap<>();
         keys.put(
                 NAME,
                 key(NAME, name, "The kind of workload.")
-                        .orElse(Workload.all().get(0).name())
+                        .orElse(ALL.get(0).name())
                         .withSynonyms("type", "kind"));
         workloads.stream()
                 .flatMap(workload -> workload.settings().stream())
@@ -63,20 +72,46 @@ final class WorkloadParser {
                         SettingSyntax.of(setting, WorkloadSettings.of(workloads.get(0))),
                         (one, other) -> key(one.name(), Syntax.ANY, one.description())));
         MappingSyntax settings = MappingSyntax.of(List.copyOf(keys.values()));
-        if (workloads.stream().noneMatch(ApplicationWorkload.class::isInstance)) {
-            return settings;
+        List<MappingSyntax> extended = workloads.stream()
+                .flatMap(workload -> provider(workload).stream())
+                .map(provider -> provider.syntax(settings))
+                .toList();
+        if (workloads.size() == 1) {
+            return extended.isEmpty() ? settings : extended.get(0);
         }
-        return workloads.size() == 1
-                ? settings.and(ApplicationSyntax.KEYS).exactlyOne("writes", "results", "outputs")
-                : settings.and(ApplicationSyntax.KEYS.stream()
-                        .map(own -> key(own.name(), Syntax.ANY, own.description()))
-                        .toList());
+        extended.stream()
+                .flatMap(syntax -> syntax.keys().stream())
+                .forEach(own -> keys.putIfAbsent(own.name(), key(own.name(), Syntax.ANY, own.description())));
+        return MappingSyntax.of(List.copyOf(keys.values()));
+    }
+
+    private static Optional<WorkloadProvider> provider(Workload workload) {
+        return Extensions.of(WorkloadProvider.class).stream()
+                .filter(provider -> provider.workload().equals(workload))
+                .findFirst();
+    }
+
+    /** Returns the topics that a workload needs, without validating it. */
+    static List<String> topicsOf(YamlValue workload) {
+        return Extensions.of(WorkloadProvider.class).stream()
+                .flatMap(provider -> provider.topicsOf(workload).stream())
+                .toList();
+    }
+
+    /** Throws an error that names the missing extension of a workload. Its keys would otherwise all be unknown. */
+    static void requireInstalled(YamlValue workload) {
+        YamlValue name = workload.isMap() ? workload.map().get(NAME) : null;
+        if (name != null && !name.isMap() && !name.isList()) {
+            BundledExtensions.whyMissing(Term.WORKLOAD, name.text()).ifPresent(reason -> {
+                throw name.error(reason);
+            });
+        }
     }
 
     /** Parses a value that has the {@link #SYNTAX}. {@code expected} is the scenario's expected verdict. */
     static WorkloadSettings parse(YamlValue value, String expected) {
         Map<String, YamlValue> entries = value.map();
-        WorkloadSettings settings = WorkloadSettings.of(Workload.all().stream()
+        WorkloadSettings settings = WorkloadSettings.of(ALL.stream()
                 .filter(workload ->
                         !entries.containsKey(NAME) || entries.get(NAME).is(workload.name()))
                 .findFirst()
@@ -86,9 +121,10 @@ final class WorkloadParser {
                 settings = with(settings, setting, entries.get(setting.key()));
             }
         }
-        if (settings.kind() instanceof ApplicationWorkload) {
-            settings = settings.withApplication(
-                    ApplicationParser.parse(mapping(List.of(settings.kind())).entries(value)));
+        Optional<WorkloadProvider> provider = provider(settings.kind());
+        if (provider.isPresent()) {
+            settings = provider.get()
+                    .read(settings, mapping(List.of(settings.kind())).entries(value));
         }
         if (!settings.get(Workload.PRODUCER_ACKS).isEmpty()
                 && settings.get(Workload.PRODUCER).containsKey("acks")) {
@@ -174,7 +210,7 @@ final class WorkloadParser {
 
     static Map<String, Object> entries(WorkloadSettings settings) {
         Map<String, Object> entries = YamlMapping.of(NAME, settings.kind().name());
-        settings.application().map(ApplicationWriter::entries).ifPresent(entries::putAll);
+        provider(settings.kind()).ifPresent(provider -> entries.putAll(provider.write(settings)));
         settings.entries()
                 .forEach((key, value) ->
                         entries.put(key, value instanceof Duration duration ? DurationText.format(duration) : value));

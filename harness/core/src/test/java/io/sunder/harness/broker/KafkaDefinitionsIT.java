@@ -2,8 +2,8 @@ package io.sunder.harness.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterProgress;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.runtime.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkIds;
 import java.net.InetSocketAddress;

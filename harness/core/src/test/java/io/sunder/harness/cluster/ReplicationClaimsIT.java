@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.FetchTap.Fetch;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.link.AppliedEffect;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;

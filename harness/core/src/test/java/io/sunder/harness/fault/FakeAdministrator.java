@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 /** One partition and its settings in memory. If {@code trouble} is set, changes are applied and then throw it. */
 public class FakeAdministrator implements Administrator {
     public final List<String> elections = new ArrayList<>();
-    final List<Map<String, List<Integer>>> rounds = new CopyOnWriteArrayList<>();
-    final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
+    public final List<Map<String, List<Integer>>> rounds = new CopyOnWriteArrayList<>();
+    public final Map<SettingsOwner, Map<String, String>> settings = new HashMap<>();
     public List<Integer> replicas = List.of(1, 2, 3);
-    volatile boolean reassigning;
-    final List<Map<String, Optional<List<Integer>>>> moves = new CopyOnWriteArrayList<>();
-    final Map<String, Long> logStarts = new HashMap<>();
-    int partitionCount = 2;
+    public volatile boolean reassigning;
+    public final List<Map<String, Optional<List<Integer>>>> moves = new CopyOnWriteArrayList<>();
+    public final Map<String, Long> logStarts = new HashMap<>();
+    public int partitionCount = 2;
     /** Whether changes are acknowledged without being applied. */
-    boolean ignoresChanges;
+    public boolean ignoresChanges;
 
     public Optional<RuntimeException> trouble = Optional.empty();
 
     private boolean finalized;
     public ReplicaSizes sizes = new ReplicaSizes(0, Map.of());
 
-    volatile List<LogDirState> logDirs = List.of();
-    final BlockingQueue<Map<String, String>> logDirMoves = new LinkedBlockingQueue<>();
+    public volatile List<LogDirState> logDirs = List.of();
+    public final BlockingQueue<Map<String, String>> logDirMoves = new LinkedBlockingQueue<>();
 
     private void fail() {
         trouble.ifPresent(problem -> {

@@ -16,7 +16,6 @@ import io.sunder.harness.cluster.LoopbackAddresses;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeDisk;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.cluster.SimulatedMachine;
 import io.sunder.harness.link.LinkEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -59,7 +58,7 @@ public final class FakeCluster extends BrokerCluster {
     public Runnable afterSignal = () -> {};
 
     /** The properties of the nodes. They must be set before a node is first used. */
-    Map<String, String> properties = Map.of();
+    public Map<String, String> properties = Map.of();
 
     /** Whether clocks ignore skew. */
     boolean clocksStick;
@@ -70,7 +69,7 @@ public final class FakeCluster extends BrokerCluster {
     /** The data directory of every node. */
     public Optional<Path> data = Optional.empty();
 
-    List<Node> nodes = List.of(Node.broker(1), Node.broker(2), Node.broker(3), Node.controller(101));
+    public List<Node> nodes = List.of(Node.broker(1), Node.broker(2), Node.broker(3), Node.controller(101));
 
     /** Sets the action that runs when a node starts. */
     public void onStart(Runnable action) {
@@ -175,11 +174,6 @@ public final class FakeCluster extends BrokerCluster {
                     SPEC.withProperties(properties),
                     Optional.of(new FakeDisk()));
             this.id = id;
-        }
-
-        @Override
-        public SimulatedMachine machine() {
-            return new FakeMachine(id == 1);
         }
 
         @Override

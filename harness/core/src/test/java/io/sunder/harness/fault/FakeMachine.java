@@ -1,7 +1,7 @@
 package io.sunder.harness.fault;
 
-import io.sunder.harness.cluster.SimulatedMachine;
-import io.sunder.harness.cluster.SimulatedScheduler;
+import io.sunder.extension.simulation.runtime.SimulatedMachine;
+import io.sunder.extension.simulation.runtime.SimulatedScheduler;
 import io.sunder.simulator.disk.DiskFault;
 import io.sunder.simulator.disk.FileDamage;
 import java.util.List;

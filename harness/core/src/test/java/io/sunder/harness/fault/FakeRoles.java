@@ -7,12 +7,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One partition whose leader, replicas and ISR a test sets. */
 public final class FakeRoles implements Roles {
-    List<String> partitions = List.of("orders-0");
-    List<Integer> brokers = List.of(1, 2, 3);
+    public List<String> partitions = List.of("orders-0");
+    public List<Integer> brokers = List.of(1, 2, 3);
     public volatile OptionalInt leader = OptionalInt.of(1);
     public volatile List<Integer> isr = List.of(1, 2, 3);
     public volatile List<Integer> replicas = List.of(1, 2, 3);
-    final List<Integer> voters = new CopyOnWriteArrayList<>(List.of(101));
+    public final List<Integer> voters = new CopyOnWriteArrayList<>(List.of(101));
 
     public volatile List<Integer> instances = List.of();
 

@@ -7,11 +7,11 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /** The topic {@code orders} with two partitions, and clients that are prepared for four. */
-final class FakeTopics implements RunningTopics {
-    int count = 2;
-    int incarnation = 1;
-    final List<String> steps = new ArrayList<>();
-    boolean timesOut;
+public final class FakeTopics implements RunningTopics {
+    public int count = 2;
+    public int incarnation = 1;
+    public final List<String> steps = new ArrayList<>();
+    public boolean timesOut;
 
     @Override
     public List<String> partitions(String topic) {

@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 public final class FaultFixture {
     public final FakeCluster cluster = new FakeCluster();
     public final FakeRoles roles = new FakeRoles();
-    final FakeAdministrator administrator = new FakeAdministrator();
-    final FakeTopics topics = new FakeTopics();
+    public final FakeAdministrator administrator = new FakeAdministrator();
+    public final FakeTopics topics = new FakeTopics();
 
     /** Parses a fault such as {@code kill: leader(orders-0)} for three brokers and the given number of controllers. */
     public static Fault read(String fault, int controllers) {

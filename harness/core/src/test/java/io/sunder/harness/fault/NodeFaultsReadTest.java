@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.sunder.harness.fault;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterSpec;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.runtime.container.RunningContainers;
 import io.sunder.harness.runtime.process.ProcessCluster;

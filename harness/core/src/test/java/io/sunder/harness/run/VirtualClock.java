@@ -1,6 +1,6 @@
 package io.sunder.harness.run;
 
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

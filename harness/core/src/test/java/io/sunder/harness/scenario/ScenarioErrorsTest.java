@@ -3,7 +3,7 @@ package io.sunder.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

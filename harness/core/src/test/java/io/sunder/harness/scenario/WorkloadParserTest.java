@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.workloads.workload.ApplicationWorkload;
 import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class WorkloadParserTest {
     static Stream<Arguments> settings() {
-        return Workload.all().stream()
+        return WorkloadParser.ALL.stream()
                 .filter(workload -> !(workload instanceof ApplicationWorkload)) // see ApplicationParserTest
                 .flatMap(workload -> workload.settings().stream().map(setting -> Arguments.of(workload, setting)));
     }

@@ -2,7 +2,7 @@ package io.sunder.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.ScenarioRunner;
+import io.sunder.harness.runner.ScenarioRunner;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -1,11 +1,11 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.ReusableCluster;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.scenario.Scenario;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.SimulationEntry;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.SimulationEntry;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;

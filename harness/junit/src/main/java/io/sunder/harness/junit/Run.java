@@ -1,7 +1,7 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.opentest4j.AssertionFailedError;

@@ -1,7 +1,5 @@
 package io.sunder.harness.junit;
 
-import io.sunder.harness.RunResult;
-import io.sunder.harness.ScenarioRunner;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.io.console.Console;
@@ -12,10 +10,12 @@ import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runner.ScenarioRunner;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.sunder.testkit.bench;
 
-import io.sunder.harness.OngoingRuns;
+import io.sunder.extension.simulation.runtime.SimulationWorker;
+import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
-import io.sunder.harness.runtime.simulation.SimulationWorker;
-import io.sunder.harness.search.campaign.Seeds;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.search.trial.UsageException;
-import io.sunder.testkit.bench.HuntTrial.Outcome;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.testkit.bench.TimedHunt.Outcome;
 import io.sunder.testkit.mutant.Mutant;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ public final class HuntBench implements Callable<Integer> {
                     return ExitCode.UNKNOWN;
                 }
                 System.out.println(HuntFigures.row(defect, trials));
-                if (!defect.equals(HuntTrial.NONE)) {
+                if (!defect.equals(TimedHunt.NONE)) {
                     String kind = Mutant.named(defect).isPresent() ? "mutants" : "planted defects";
                     medians.computeIfAbsent(kind, title -> new ArrayList<>()).add(HuntFigures.median(trials));
                 }
@@ -105,7 +105,7 @@ public final class HuntBench implements Callable<Integer> {
 
     private static Stream<String> defects(String name) {
         return switch (name) {
-            case HuntTrial.NONE -> Stream.of(name);
+            case TimedHunt.NONE -> Stream.of(name);
             case "tuning" -> Mutant.TUNING.stream().map(Mutant::name);
             case "held-out" -> Mutant.HELD_OUT.stream().map(Mutant::name);
             case "planted" ->
@@ -122,17 +122,17 @@ public final class HuntBench implements Callable<Integer> {
         for (long seed : seeds.values()) {
             Path directory = outputDirectory.resolve(
                     defect + "-seed" + seed + "-jobs" + jobs + "-" + budget.toSeconds() + "s" + (cold ? "-cold" : ""));
-            Optional<Outcome> saved = HuntTrial.saved(directory);
+            Optional<Outcome> saved = TimedHunt.saved(directory);
             long misses = trials.stream().filter(trial -> !trial.hit()).count();
             boolean needed =
-                    defect.equals(HuntTrial.NONE) || 2 * misses < seeds.values().size();
+                    defect.equals(TimedHunt.NONE) || 2 * misses < seeds.values().size();
             if (saved.isPresent()) {
                 trials.add(saved.get());
             } else if (needed && !runs.isStopped()) {
                 if (cold) {
                     SimulationWorker.stopIdle();
                 }
-                trials.add(new HuntTrial(defect, seed, jobs, budget, directory).run(runs));
+                trials.add(new TimedHunt(defect, seed, jobs, budget, directory).run(runs));
             }
         }
         return trials;

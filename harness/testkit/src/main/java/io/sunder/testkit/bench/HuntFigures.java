@@ -1,6 +1,6 @@
 package io.sunder.testkit.bench;
 
-import io.sunder.testkit.bench.HuntTrial.Outcome;
+import io.sunder.testkit.bench.TimedHunt.Outcome;
 import io.sunder.testkit.mutant.Mutant;
 import java.time.Duration;
 import java.util.Comparator;

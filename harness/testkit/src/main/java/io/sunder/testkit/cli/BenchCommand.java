@@ -1,10 +1,10 @@
 package io.sunder.testkit.cli;
 
-import io.sunder.harness.cli.Main;
+import io.sunder.harness.cli.Subcommand;
 import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.testkit.bench.CheckBench;
 import io.sunder.testkit.bench.HuntBench;
 import io.sunder.testkit.bench.SimulationBench;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {HuntBench.class, SimulationBench.class},
         description = "Measures parts of Sunder on this machine, each against a baseline in the same run.",
         footer = {"", "Results from a busy machine are unreliable: compare the ratios, and run the benchmark twice."})
-public final class BenchCommand implements Main.Subcommand {
+public final class BenchCommand implements Subcommand {
     @Command(
             name = "check",
             description = {

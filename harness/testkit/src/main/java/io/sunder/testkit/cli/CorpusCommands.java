@@ -1,17 +1,17 @@
 package io.sunder.testkit.cli;
 
+import io.sunder.extension.simulation.runtime.WorkerTuning;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.run.plan.Runtimes;
-import io.sunder.harness.runtime.simulation.WorkerTuning;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.testkit.corpus.Corpus;
-import io.sunder.testkit.corpus.CorpusCase;
+import io.sunder.testkit.corpus.CorpusEntry;
 import io.sunder.testkit.corpus.CorpusRow;
 import io.sunder.testkit.corpus.CorpusTable;
 import java.nio.file.Path;
@@ -46,8 +46,8 @@ final class CorpusCommands {
             return new Corpus(directory.orElseGet(() -> CacheDirectory.find().resolve("saved-runs")));
         }
 
-        List<CorpusCase> cases() {
-            List<CorpusCase> all = CorpusCase.all();
+        List<CorpusEntry> cases() {
+            List<CorpusEntry> all = CorpusEntry.all();
             for (String prefix : prefixes) {
                 if (all.stream().noneMatch(one -> one.name().startsWith(prefix))) {
                     throw new UsageException("no run's name starts with '" + prefix + "'");
@@ -77,8 +77,8 @@ final class CorpusCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            List<CorpusCase> cases = selection.cases();
-            List<TrialResult> results = new ArrayList<>();
+            List<CorpusEntry> cases = selection.cases();
+            List<RunSummary> results = new ArrayList<>();
             try (Console console = StandardOutput.console();
                     GracefulShutdown shutdown = new GracefulShutdown()) {
                 Runtimes.forExactReplay().prepare(console);
@@ -86,7 +86,7 @@ final class CorpusCommands {
                     results.add(result);
                     console.print(describe(result));
                 });
-                long saved = results.stream().filter(TrialResult::hasVerdict).count();
+                long saved = results.stream().filter(RunSummary::hasVerdict).count();
                 boolean stopped = shutdown.runs().isStopped();
                 console.print(saved + " runs saved, " + (results.size() - saved) + " failed"
                         + (stopped ? "; stopped" : "; 'sunder selftest recheck' compares all with the table"));
@@ -95,7 +95,7 @@ final class CorpusCommands {
             }
         }
 
-        private static String describe(TrialResult result) {
+        private static String describe(RunSummary result) {
             return String.format(
                             Locale.ROOT,
                             "%-44s %3.0f s  %s %s",
@@ -138,7 +138,7 @@ final class CorpusCommands {
                     + (unchecked == 0 ? "" : "; " + unchecked + " not checked, see 'sunder selftest save'"));
             if (accept) {
                 table.accept(
-                        rows, CorpusCase.all().stream().map(CorpusCase::name).toList());
+                        rows, CorpusEntry.all().stream().map(CorpusEntry::name).toList());
                 System.out.println("written to " + file);
             }
             return (accept ? unchecked == 0 : changes.isEmpty()) ? ExitCode.VALID : ExitCode.HARNESS;

@@ -1,17 +1,17 @@
 package io.sunder.testkit.cli;
 
-import io.sunder.harness.cli.Main;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.cli.Subcommand;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.search.trial.TrialRunner;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.testkit.defect.DefectResult;
-import io.sunder.testkit.defect.DefectTrials;
+import io.sunder.testkit.defect.DefectRuns;
 import io.sunder.testkit.history.ConfusionMatrix;
 import io.sunder.testkit.history.SelfTest;
 import java.io.IOException;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit code: 0 if every planted bug was found and nothing else was, otherwise 255; 2 if it was stopped."
         })
-public final class SelfTestCommand implements Main.Subcommand, Callable<Integer> {
+public final class SelfTestCommand implements Subcommand, Callable<Integer> {
     private static final int PROGRESS_INTERVAL = 50;
 
     @Option(names = "--histories", description = "Test the checkers on mutated histories; starts no cluster.")
@@ -122,7 +122,7 @@ public final class SelfTestCommand implements Main.Subcommand, Callable<Integer>
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             console.print(DefectResult.heading());
             console.progressIfSlow("running the defects' scenarios");
-            List<DefectResult> results = new DefectTrials(new TrialRunner(shutdown.runs()), directory)
+            List<DefectResult> results = new DefectRuns(new ParallelRunner(shutdown.runs()), directory)
                     .run(defects, jobCount, result -> console.print(result.row()));
             boolean passed = results.stream().allMatch(DefectResult::passed);
             return finish(shutdown, console, DefectResult.summary(results), DefectResult.json(results), passed);

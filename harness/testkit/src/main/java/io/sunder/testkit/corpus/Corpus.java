@@ -1,16 +1,16 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.RunResult;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialListener;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.TrialRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A directory with one saved run for each {@link CorpusCase}. It is a cache, and can be deleted. */
+/** A directory with one saved run for each {@link CorpusEntry}. It is a cache, and can be deleted. */
 public final class Corpus {
     /** Marks a run that was neither aborted nor stopped. */
     static final String COMPLETE = "complete";
@@ -35,25 +35,25 @@ public final class Corpus {
      * @param fresh whether to run the other cases too
      * @param jobs the number of simulations at a time; a run on processes depends on timing, so it runs alone
      */
-    public void save(List<CorpusCase> cases, boolean fresh, int jobs, OngoingRuns runs, TrialListener listener)
+    public void save(List<CorpusEntry> cases, boolean fresh, int jobs, OngoingRuns runs, ResultListener listener)
             throws InterruptedException {
-        Map<Boolean, List<Trial>> byParallel = cases.stream()
+        Map<Boolean, List<PlannedRun>> byParallel = cases.stream()
                 .map(one -> one.trial(directory))
                 .filter(trial -> fresh || !isSaved(trial))
                 .collect(Collectors.partitioningBy(
                         trial -> trial.settings().runtime().parallelism().isPresent()));
-        TrialRunner runner = new TrialRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
+        ParallelRunner runner = new ParallelRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
         runner.runAll(Objects.requireNonNull(byParallel.get(true)), jobs, listener);
         runner.runAll(Objects.requireNonNull(byParallel.get(false)), 1, listener);
     }
 
-    private boolean isSaved(Trial trial) {
+    private boolean isSaved(PlannedRun trial) {
         RunDirectory run = run(trial.key().scenario());
         return Files.exists(run.path().resolve(COMPLETE))
                 && ScenarioFile.text(run.scenario()).contains(trial.settings().text());
     }
 
-    private TrialResult execute(Trial trial, OngoingRuns runs) throws InterruptedException {
+    private RunSummary execute(PlannedRun trial, OngoingRuns runs) throws InterruptedException {
         RunDirectory run = run(trial.key().scenario());
         RunException.wrapIo(run.path() + " cannot be replaced", () -> {
             if (Files.exists(run.scenario())) {
@@ -66,11 +66,11 @@ public final class Corpus {
         if (!runs.isStopped()) {
             RunDirectory.write(run.path().resolve(COMPLETE), "");
         }
-        return TrialResult.of(trial.key(), settings.scenario().expected(), result);
+        return RunSummary.of(trial.key(), settings.scenario().expected(), result);
     }
 
     /** Checks the saved runs with the current code, in parallel. Returns a row for each case, in the same order. */
-    public List<CorpusRow> check(List<CorpusCase> cases) {
+    public List<CorpusRow> check(List<CorpusEntry> cases) {
         return cases.parallelStream()
                 .map(one -> isSaved(one.trial(directory))
                         ? CorpusRow.of(one.name(), run(one.name()))

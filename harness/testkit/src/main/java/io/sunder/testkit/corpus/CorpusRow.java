@@ -1,11 +1,11 @@
 package io.sunder.testkit.corpus;
 
+import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.diagnosis.baseline.Baseline;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.runtime.simulation.SimulationRecord;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.Verdict;

@@ -1,6 +1,6 @@
 package io.sunder.testkit.corpus;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Files;

@@ -1,18 +1,18 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.RunResult;
 import io.sunder.harness.broker.BuiltInBroker;
-import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.mutant.Mutant;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class Attribution {
     }
 
     /** Returns the new anomalies of a result that the defect may have caused. Needs the logs in the run directory. */
-    public static List<AnomalyKind> suspects(String defect, TrialResult result) {
+    public static List<AnomalyKind> suspects(String defect, RunSummary result) {
         List<AnomalyKind> anomalies = result.newFindings().stream()
                 .map(group -> group.signature().anomaly())
                 .distinct()
@@ -57,21 +57,21 @@ public final class Attribution {
 
     /** Runs the control of a scenario, and returns the suspects that it does not show; none if it has no verdict. */
     public List<AnomalyKind> traced(List<AnomalyKind> suspects, Scenario scenario) {
-        TrialResult control = control(scenario).deleteRun();
+        RunSummary control = control(scenario).deleteRun();
         return suspects.stream()
                 .filter(anomaly -> control.hasVerdict() && !control.violations().containsKey(anomaly.json()))
                 .toList();
     }
 
     /** Simulates a scenario with its defects switched off. */
-    public TrialResult control(Scenario scenario) {
+    public RunSummary control(Scenario scenario) {
         Map<String, String> properties = new LinkedHashMap<>(scenario.cluster().properties());
         properties.remove(BuiltInBroker.DEFECT_PROPERTY);
         return simulate(scenario.withCluster(scenario.cluster().withProperties(properties)));
     }
 
     /** Simulates a scenario, and classifies its violations by the baseline of Kafka. Writes no report. */
-    public TrialResult simulate(Scenario scenario) {
+    public RunSummary simulate(Scenario scenario) {
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioWriter.text(scenario),
@@ -82,7 +82,7 @@ public final class Attribution {
                 ImageSettings.none());
         RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
         RunResult run = RunResult.of(directory, runs.simulate(settings, directory));
-        return TrialResult.of(Trial.of(settings).key(), scenario.expected(), run)
+        return RunSummary.of(PlannedRun.of(settings).key(), scenario.expected(), run)
                 .against(Baseline.kafka());
     }
 }

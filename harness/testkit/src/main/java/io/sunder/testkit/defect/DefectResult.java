@@ -1,7 +1,7 @@
 package io.sunder.testkit.defect;
 
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.testkit.defect.GradedTrial.Grade;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
+import io.sunder.testkit.defect.GradedRun.Grade;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.json.JsonMapper;
@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param with the trial of its scenario with the defect
  * @param without the trial of its scenario without the defect
  */
-public record DefectResult(PlantedDefect defect, GradedTrial with, GradedTrial without) {
+public record DefectResult(PlantedDefect defect, GradedRun with, GradedRun without) {
     /** Returns whether the expected anomaly was found. */
     public boolean found() {
         return with.grade() == Grade.CORRECT;

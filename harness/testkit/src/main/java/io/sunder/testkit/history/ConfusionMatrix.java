@@ -2,7 +2,7 @@ package io.sunder.testkit.history;
 
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.history.ConfusionMatrix.KindRow;
-import io.sunder.testkit.history.SelfTest.Trial;
+import io.sunder.testkit.history.SelfTest.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,10 +39,10 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
      */
     public record Misjudged(Path file, String complaint) {}
 
-    static ConfusionMatrix of(List<Trial> trials) {
-        Map<AnomalyKind, List<Trial>> byKind = new EnumMap<>(AnomalyKind.class);
+    static ConfusionMatrix of(List<Sample> trials) {
+        Map<AnomalyKind, List<Sample>> byKind = new EnumMap<>(AnomalyKind.class);
         List<Misjudged> saved = new ArrayList<>();
-        for (Trial trial : trials) {
+        for (Sample trial : trials) {
             byKind.computeIfAbsent(trial.planted().kind(), kind -> new ArrayList<>())
                     .add(trial);
             saved.addAll(trial.saved());
@@ -53,11 +53,11 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
         return new ConfusionMatrix(rows, trials.size(), alarms, saved);
     }
 
-    private static KindRow row(AnomalyKind kind, List<Trial> trials) {
+    private static KindRow row(AnomalyKind kind, List<Sample> trials) {
         Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);
         trials.forEach(trial -> trial.alsoFound().forEach((other, count) -> also.merge(other, count, Long::sum)));
         return new KindRow(
-                kind, trials.size(), trials.stream().filter(Trial::found).count(), also);
+                kind, trials.size(), trials.stream().filter(Sample::found).count(), also);
     }
 
     public long planted() {

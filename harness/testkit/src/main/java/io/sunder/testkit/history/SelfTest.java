@@ -63,14 +63,14 @@ public final class SelfTest {
         return ConfusionMatrix.of(IntStream.range(0, count)
                 .parallel()
                 .mapToObj(i -> {
-                    Trial trial = test.trial(i);
+                    Sample trial = test.trial(i);
                     progress.accept(done.incrementAndGet());
                     return trial;
                 })
                 .toList());
     }
 
-    private Trial trial(int number) {
+    private Sample trial(int number) {
         Mutator mutator = Mutators.all().get(number % Mutators.all().size());
         Random random = new Random(seed * 1_000_003 + number);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -97,7 +97,7 @@ public final class SelfTest {
         return before.count(planted.kind(), planted.anomalyClass()) >= Findings.DEFAULT_EXAMPLES;
     }
 
-    private Trial trial(int number, GeneratedHistory original, Verdict before, Mutator.Mutation mutation) {
+    private Sample trial(int number, GeneratedHistory original, Verdict before, Mutator.Mutation mutation) {
         Mutator.Planted planted = mutation.planted();
         Verdict after = check(number + "-" + planted.kind().json(), mutation.history());
         Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);
@@ -121,7 +121,7 @@ public final class SelfTest {
                     + (also.isEmpty() ? "" : ", also found " + also);
             saved.add(save(number + "-" + planted.kind().json(), mutation.history(), complaint));
         }
-        return new Trial(planted, found, also, alarms, saved);
+        return new Sample(planted, found, also, alarms, saved);
     }
 
     private static boolean foundAt(Mutator.Planted planted, Verdict verdict) {
@@ -183,13 +183,13 @@ public final class SelfTest {
      * @param alarms the false positives in the original
      * @param saved the histories that got a wrong verdict
      */
-    record Trial(
+    record Sample(
             Mutator.Planted planted,
             boolean found,
             Map<AnomalyKind, Long> alsoFound,
             List<String> alarms,
             List<ConfusionMatrix.Misjudged> saved) {
-        Trial {
+        Sample {
             alsoFound = Map.copyOf(alsoFound);
             alarms = List.copyOf(alarms);
             saved = List.copyOf(saved);

@@ -1,11 +1,11 @@
 package io.sunder.testkit.mutant;
 
 import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.files.DirectoryTree;
-import io.sunder.harness.search.trial.DefectCatalogue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

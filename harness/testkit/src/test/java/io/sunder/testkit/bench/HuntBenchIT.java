@@ -2,10 +2,10 @@ package io.sunder.testkit.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
-import io.sunder.harness.search.trial.JsonFile;
-import io.sunder.testkit.bench.HuntTrial.Outcome;
+import io.sunder.testkit.bench.TimedHunt.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static io.sunder.testkit.cli.ReferencePagesTest.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.diagnosis.baseline.Baseline;
-import io.sunder.harness.diagnosis.baseline.BaselineEntry;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.baseline.BaselineEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,22 +3,23 @@ package io.sunder.testkit.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.extension.application.scenario.ApplicationSyntax;
+import io.sunder.extension.hunt.feature.Features;
+import io.sunder.extension.hunt.template.EpisodeProperty;
+import io.sunder.extension.hunt.template.FaultTemplate;
+import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.harness.broker.TargetFileSyntax;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.fault.random.FaultTemplate;
-import io.sunder.harness.fault.random.FaultTemplates;
 import io.sunder.harness.fault.random.NemesisKind;
-import io.sunder.harness.fault.random.Precondition;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.YamlValue;
-import io.sunder.harness.scenario.ApplicationSyntax;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSyntax;
-import io.sunder.harness.search.hunt.feature.Features;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.workload.ApplicationWorkload;
@@ -112,7 +113,7 @@ class ReferencePagesTest {
 
     /** Returns one row for each precondition, without the templates that only random schedules use. */
     private static Stream<String> templates(List<FaultTemplate> templates, String simulationOnly) {
-        Map<Precondition, String> names = templates.stream()
+        Map<EpisodeProperty, String> names = templates.stream()
                 .filter(template -> template.backgroundPercent() > 0 || template.huntWeight() > 0)
                 .collect(Collectors.groupingBy(
                         FaultTemplate::needs,
@@ -122,9 +123,9 @@ class ReferencePagesTest {
                 .map(entry -> row(keywords(Set.of(entry.getKey())), entry.getValue(), simulationOnly));
     }
 
-    private static String keywords(Set<Precondition> properties) {
+    private static String keywords(Set<EpisodeProperty> properties) {
         return properties.stream()
-                .filter(property -> property != Precondition.ANY)
+                .filter(property -> property != EpisodeProperty.ANY)
                 .sorted()
                 .map(YamlValue::keyword)
                 .collect(Collectors.joining(", "));
@@ -132,8 +133,8 @@ class ReferencePagesTest {
 
     @Test
     void workloadsAreUpToDate() throws IOException {
-        Stream<String> kinds = Workload.all().stream().map(one -> row(code(one.name()), one.description()));
-        Stream<String> settings = Workload.all().stream()
+        Stream<String> kinds = WorkloadParser.ALL.stream().map(one -> row(code(one.name()), one.description()));
+        Stream<String> settings = WorkloadParser.ALL.stream()
                 .flatMap(one -> one.settings().stream())
                 .distinct()
                 .map(ReferencePagesTest::setting);
@@ -161,15 +162,15 @@ class ReferencePagesTest {
     }
 
     private static String setting(Setting<?> setting) {
-        List<Workload> owners = Workload.all().stream()
+        List<Workload> owners = WorkloadParser.ALL.stream()
                 .filter(one -> one.settings().contains(setting))
                 .toList();
         Object standard = WorkloadSettings.of(owners.get(0)).entries().getOrDefault(setting.key(), "");
         return row(
                 code(setting.key()),
-                owners.equals(Workload.all())
+                owners.equals(WorkloadParser.ALL)
                         ? "all"
-                        : owners.equals(Workload.all().stream()
+                        : owners.equals(WorkloadParser.ALL.stream()
                                         .filter(one -> !(one instanceof ApplicationWorkload))
                                         .toList())
                                 ? "all but `application`"

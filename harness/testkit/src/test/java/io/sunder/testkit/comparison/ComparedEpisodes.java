@@ -1,21 +1,21 @@
 package io.sunder.testkit.comparison;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.RunResult;
-import io.sunder.harness.diagnosis.baseline.Baseline;
+import io.sunder.extension.simulation.runtime.WorkerProbe;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
-import io.sunder.harness.runtime.simulation.WorkerProbe;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.Trial;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.oracle.SegmentJournal;
@@ -71,8 +71,8 @@ final class ComparedEpisodes {
         RunSettings settings = settings(scenario, WorkerProbe.jvmOptions(SegmentJournal.class));
         RunDirectory directory = RunDirectory.create(store, scenario.name(), Instant.now());
         CheckedHistory checked = runs.simulate(settings, directory);
-        TrialResult result = TrialResult.of(
-                        Trial.of(settings).key(), scenario.expected(), RunResult.of(directory, checked))
+        RunSummary result = RunSummary.of(
+                        PlannedRun.of(settings).key(), scenario.expected(), RunResult.of(directory, checked))
                 .against(Baseline.kafka());
         boolean mutated = Mutant.named(scenario.name()).isPresent();
         try {

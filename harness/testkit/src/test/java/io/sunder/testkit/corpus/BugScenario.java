@@ -17,7 +17,7 @@ record BugScenario(Scenario scenario, ReproducedBug bug) {
     }
 
     boolean replaysExactly() {
-        return CorpusCase.runtimeOf(scenario).replaysExactly();
+        return CorpusEntry.runtimeOf(scenario).replaysExactly();
     }
 
     /** Returns the arguments of {@code sunder} that the docs give for this scenario. */

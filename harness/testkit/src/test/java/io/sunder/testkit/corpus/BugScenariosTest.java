@@ -2,7 +2,7 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.diagnosis.bug.Recognizers;
+import io.sunder.harness.diagnosis.Recognizers;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;

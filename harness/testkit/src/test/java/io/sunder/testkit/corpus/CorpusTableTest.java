@@ -59,12 +59,12 @@ class CorpusTableTest {
     void anIncompleteOutdatedOrDamagedRunIsAChangeThatCannotBeAccepted() throws IOException {
         table().accept(List.of(ACCEPTED), List.of("a"));
         Corpus corpus = new Corpus(directory);
-        CorpusCase saved = new CorpusCase("a", "name: a", Optional.empty());
+        CorpusEntry saved = new CorpusEntry("a", "name: a", Optional.empty());
         RunDirectory run = RunDirectory.of(Files.createDirectory(directory.resolve("a")));
         Files.writeString(run.scenario(), saved.trial(directory).settings().text());
         List<CorpusRow> rows = new ArrayList<>(corpus.check(List.of(saved)));
         Files.writeString(run.path().resolve(Corpus.COMPLETE), "");
-        rows.addAll(corpus.check(List.of(new CorpusCase("a", "name: a\nseed: 2", Optional.empty()), saved)));
+        rows.addAll(corpus.check(List.of(new CorpusEntry("a", "name: a\nseed: 2", Optional.empty()), saved)));
 
         table().accept(rows, List.of("a"));
 
@@ -86,6 +86,6 @@ class CorpusTableTest {
         assertThat(new CorpusTable(Path.of("saved-runs.tsv")).names())
                 .as("run 'sunder selftest save NAME' and 'sunder selftest recheck NAME --accept'")
                 .containsExactlyInAnyOrderElementsOf(
-                        CorpusCase.all().stream().map(CorpusCase::name).toList());
+                        CorpusEntry.all().stream().map(CorpusEntry::name).toList());
     }
 }

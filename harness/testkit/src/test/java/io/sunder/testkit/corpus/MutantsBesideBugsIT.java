@@ -2,13 +2,13 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.diagnosis.bug.KnownBug;
-import io.sunder.harness.diagnosis.bug.Recognizers;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.diagnosis.KnownBug;
+import io.sunder.harness.diagnosis.Recognizers;
+import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;
@@ -117,7 +117,7 @@ class MutantsBesideBugsIT {
         if (mutants.size() <= 1) {
             return mutants;
         }
-        TrialResult result = simulate(scenario, mutants);
+        RunSummary result = simulate(scenario, mutants);
         List<Mutant> effective = mutants.stream()
                 .filter(mutant -> mutant.tookEffectIn(result.directory().orElseThrow()))
                 .toList();
@@ -132,7 +132,7 @@ class MutantsBesideBugsIT {
 
     /** Runs a scenario with a mutant. {@code alone} is that scenario without the faults of the bug. */
     private Outcome examine(Mutant mutant, Bug bug, Scenario scenario, Scenario alone) {
-        TrialResult result = simulate(scenario, List.of(mutant));
+        RunSummary result = simulate(scenario, List.of(mutant));
         Outcome outcome = new Outcome(
                 mutant.tookEffectIn(result.directory().orElseThrow()),
                 !Attribution.suspects(mutant.name(), result).isEmpty(),
@@ -154,15 +154,15 @@ class MutantsBesideBugsIT {
      * Returns the anomalies of a run that are due to the mutant: the control lacks them, or it has fewer and the mutant
      * also causes them without the faults of the bug. A higher count alone can be due to another schedule.
      */
-    private List<AnomalyKind> damage(Mutant mutant, TrialResult result, Scenario scenario, Scenario alone) {
-        TrialResult control = simulate(scenario, List.of()).deleteRun();
+    private List<AnomalyKind> damage(Mutant mutant, RunSummary result, Scenario scenario, Scenario alone) {
+        RunSummary control = simulate(scenario, List.of()).deleteRun();
         List<AnomalyKind> more = Stream.of(AnomalyKind.values())
                 .filter(anomaly -> mutant.canCause(anomaly) && count(anomaly, result) > count(anomaly, control))
                 .toList();
         if (more.isEmpty()) {
             return more;
         }
-        TrialResult withoutBug = simulate(alone, List.of(mutant));
+        RunSummary withoutBug = simulate(alone, List.of(mutant));
         List<AnomalyKind> own = Attribution.suspects(mutant.name(), withoutBug);
         withoutBug.deleteRun();
         // After an unclean election, the truncation that causes the bug's loss is not reported. A mutant can make that
@@ -175,13 +175,13 @@ class MutantsBesideBugsIT {
                 .toList();
     }
 
-    private static long count(AnomalyKind anomaly, TrialResult result) {
+    private static long count(AnomalyKind anomaly, RunSummary result) {
         return result.violations().getOrDefault(anomaly.json(), 0L);
     }
 
-    private TrialResult simulate(Scenario scenario, List<Mutant> mutants) {
+    private RunSummary simulate(Scenario scenario, List<Mutant> mutants) {
         List<String> names = mutants.stream().map(Mutant::name).toList();
-        TrialResult result = attribution.simulate(scenario.withTarget(new MutatedKafka().target())
+        RunSummary result = attribution.simulate(scenario.withTarget(new MutatedKafka().target())
                 .withCluster(DefectCatalogue.plant(scenario.cluster(), names)));
         assertThat(result.hasVerdict()).as(result.reason()).isTrue();
         return result;

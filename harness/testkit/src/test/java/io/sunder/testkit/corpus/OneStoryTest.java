@@ -2,9 +2,9 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.ReportFile;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explanation;
@@ -83,7 +83,7 @@ class OneStoryTest {
 
     static Stream<String> savedRuns() {
         String names = System.getProperty("sunder.saved.runs", "");
-        return names.isEmpty() ? CorpusCase.all().stream().map(CorpusCase::name) : Stream.of(names.split(" ", -1));
+        return names.isEmpty() ? CorpusEntry.all().stream().map(CorpusEntry::name) : Stream.of(names.split(" ", -1));
     }
 
     private static Explanation explain(Path history) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.testkit.defect.GradedTrial.Grade;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
+import io.sunder.testkit.defect.GradedRun.Grade;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class DefectResultTest {
 
     private static DefectResult result(Grade with, Grade without) {
         return new DefectResult(
-                KIP_101, new GradedTrial(with, "invalid: 3 lost-write", 12.34), new GradedTrial(without, "valid", 10));
+                KIP_101, new GradedRun(with, "invalid: 3 lost-write", 12.34), new GradedRun(without, "valid", 10));
     }
 
     @Test

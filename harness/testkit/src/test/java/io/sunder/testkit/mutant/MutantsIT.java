@@ -3,11 +3,11 @@ package io.sunder.testkit.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.sunder.harness.OngoingRuns;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.TrialResult;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import java.nio.file.Path;
@@ -41,10 +41,10 @@ class MutantsIT {
         List<String> misses = new ArrayList<>();
         for (int i = 0; i < SEEDS; i++) {
             Scenario scenario = written.withSeed(written.seed() + i);
-            TrialResult result = attribution.simulate(scenario);
+            RunSummary result = attribution.simulate(scenario);
             List<AnomalyKind> suspects = Attribution.suspects(mutant.name(), result);
             if (!suspects.isEmpty()) {
-                TrialResult control = attribution.control(scenario);
+                RunSummary control = attribution.control(scenario);
                 System.out.println(mutant + ", seed " + scenario.seed() + ": " + result.anomalies() + "; control "
                         + control.status().json() + " " + control.headline());
                 assertThat(control.hasVerdict()).as(control.reason()).isTrue();

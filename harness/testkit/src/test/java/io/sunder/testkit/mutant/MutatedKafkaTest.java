@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.diagnosis.bug.KnownBug;
-import io.sunder.harness.diagnosis.bug.Recognizers;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.diagnosis.KnownBug;
+import io.sunder.harness.diagnosis.Recognizers;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.search.trial.DefectCatalogue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;

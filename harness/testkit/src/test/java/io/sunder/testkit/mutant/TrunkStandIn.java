@@ -2,8 +2,8 @@ package io.sunder.testkit.mutant;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterProgress;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

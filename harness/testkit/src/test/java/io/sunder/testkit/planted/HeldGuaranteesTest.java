@@ -10,7 +10,7 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Guarantees;
-import io.sunder.testkit.corpus.CorpusCase;
+import io.sunder.testkit.corpus.CorpusEntry;
 import io.sunder.testkit.history.JsonHistory;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -69,7 +69,7 @@ class HeldGuaranteesTest {
 
     static Stream<String> savedRuns() {
         String names = System.getProperty("sunder.saved.runs", "");
-        return names.isEmpty() ? CorpusCase.all().stream().map(CorpusCase::name) : Stream.of(names.split(" ", -1));
+        return names.isEmpty() ? CorpusEntry.all().stream().map(CorpusEntry::name) : Stream.of(names.split(" ", -1));
     }
 
     private List<GuaranteeResult> requireHeldRowsCanFail(Path file) throws IOException {

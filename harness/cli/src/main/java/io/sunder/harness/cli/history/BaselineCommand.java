@@ -1,16 +1,16 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.baseline.BaselineEntry;
+import io.sunder.harness.campaign.baseline.BaselineFile;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import io.sunder.harness.diagnosis.baseline.Baseline;
-import io.sunder.harness.diagnosis.baseline.BaselineEntry;
-import io.sunder.harness.diagnosis.baseline.BaselineFile;
-import io.sunder.harness.diagnosis.bug.Fact;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;

@@ -1,18 +1,18 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.OngoingRuns;
-import io.sunder.harness.ReusableCluster;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.adapter.AdapterCheck;
 import io.sunder.workloads.adapter.AdapterCheck.StepResult;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashSet;

@@ -3,7 +3,7 @@ package io.sunder.harness.cli.history;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.histories.convert.HistoryExport;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.read.HistorySource;

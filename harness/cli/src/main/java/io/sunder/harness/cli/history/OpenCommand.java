@@ -1,9 +1,9 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.ReportFile;
+import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.StoreOption;
-import io.sunder.harness.search.summary.CampaignHtml;
+import io.sunder.harness.runner.ReportFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package io.sunder.harness.cli.history;
 
-import io.sunder.harness.ReportFile;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.cluster.evidence.LoggedRemoval;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
-import io.sunder.harness.run.directory.RunException;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StoreOption;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;

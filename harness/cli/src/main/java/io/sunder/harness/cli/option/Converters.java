@@ -1,14 +1,15 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.broker.Node;
+import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.AnomalyNames;
-import io.sunder.harness.search.campaign.Seeds;
-import io.sunder.harness.search.campaign.WorkShard;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -72,8 +73,7 @@ public final class Converters {
     }
 
     private static NemesisKind nemesis(String text) {
-        return NemesisKind.of(text.trim())
-                .orElseThrow(() -> new IllegalArgumentException(NemesisKind.unknownKindMessage(text)));
+        return NemesisKinds.named(text.trim());
     }
 
     /** Returns the guarantee or the anomaly with this name, or throws {@link IllegalArgumentException}. */

@@ -1,13 +1,13 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions;
-import io.sunder.harness.search.trial.UsageException;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Option;
 
 /** The options of {@code run} and {@code replay} that show more of a simulation, without changing it. */
@@ -36,15 +36,15 @@ public final class DebugOptions {
             throw new UsageException("--debugger must be a port from 1 to " + MAX_PORT + ", not " + debuggerPort.get());
         }
         return settings.withSimulation(new SimulationOptions(
-                logLevel.map(DebugOptions::level).orElse(LogLevel.INFO),
+                logLevel.map(DebugOptions::level).orElse(Level.INFO),
                 debuggerPort.map(OptionalInt::of).orElse(OptionalInt.empty()),
                 settings.simulation().followUp()));
     }
 
-    private static LogLevel level(String name) {
+    private static Level level(String name) {
         return switch (name.toLowerCase(Locale.ROOT)) {
-            case "debug" -> LogLevel.DEBUG;
-            case "trace" -> LogLevel.TRACE;
+            case "debug" -> Level.DEBUG;
+            case "trace" -> Level.TRACE;
             default ->
                 throw new UsageException("'" + name + "' is not a level for --log-level; expected debug or trace");
         };

@@ -1,10 +1,10 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
-import io.sunder.harness.io.yaml.ScenarioException;
-import io.sunder.harness.search.trial.TrialResult;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -45,7 +45,7 @@ public final class ExitCode {
         };
     }
 
-    public static int of(TrialResult.Status status) {
+    public static int of(RunSummary.Status status) {
         return switch (status) {
             case VALID -> VALID;
             case INVALID -> INVALID;

@@ -1,7 +1,7 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.OngoingRuns;
 import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.runner.OngoingRuns;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.HistoryException;

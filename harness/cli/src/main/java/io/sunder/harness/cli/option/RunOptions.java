@@ -1,9 +1,9 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.trial.UsageException;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,12 +1,12 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.cli.option.Converters.NameValue;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.search.trial.UsageException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,14 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.cli.option.Converters.NameValue;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.trust.TrustPolicy;
@@ -13,15 +16,12 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWarnings;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -262,7 +262,7 @@ public final class ScenarioOverrides {
     static final class NemesisNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Arrays.stream(NemesisKind.values()).map(NemesisKind::label).iterator();
+            return NemesisKinds.labels().iterator();
         }
     }
 }

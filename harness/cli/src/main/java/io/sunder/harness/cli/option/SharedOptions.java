@@ -1,10 +1,13 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.diagnosis.baseline.Baseline;
-import io.sunder.harness.diagnosis.baseline.BaselineFile;
+import io.sunder.harness.campaign.HuntProvider;
+import io.sunder.harness.campaign.ReferenceBuild;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.baseline.BaselineFile;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.search.reference.Reference;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.Claim;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,8 +96,14 @@ public final class SharedOptions {
                                 + " of the budget. A finding that both builds have does not fail the command.")
         private Optional<String> target = Optional.empty();
 
-        public Optional<Reference> read() {
-            return target.map(Reference::new);
+        /** Returns the reference as it was given. */
+        public Optional<String> target() {
+            return target;
+        }
+
+        public Optional<ReferenceBuild> read() {
+            return target.map(name -> Extensions.required(HuntProvider.class, Term.OPTION, "--reference")
+                    .reference(name));
         }
     }
 

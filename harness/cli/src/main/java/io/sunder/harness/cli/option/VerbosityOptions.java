@@ -1,8 +1,8 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Verbosity;
-import io.sunder.harness.search.trial.UsageException;
 import java.io.PrintStream;
 import java.util.Set;
 import picocli.CommandLine.Option;

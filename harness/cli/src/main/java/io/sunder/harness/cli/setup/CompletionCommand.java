@@ -1,12 +1,12 @@
 package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.AnomalyNames;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.cli.option.Converters;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.runtime.container.DockerDaemon;
 import io.sunder.harness.runtime.container.ImageBuilder;
-import io.sunder.harness.search.trial.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

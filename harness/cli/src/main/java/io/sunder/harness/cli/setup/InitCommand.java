@@ -1,11 +1,13 @@
 package io.sunder.harness.cli.setup;
 
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extension;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioSyntax;
-import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.search.assess.input.Configuration;
-import io.sunder.harness.search.assess.input.ConfigurationFiles;
-import io.sunder.harness.search.trial.UsageException;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +131,16 @@ public final class InitCommand implements Runnable {
     @Option(names = "--application", description = "Write a scenario that tests your own Kafka application.")
     private boolean application;
 
+    /** The extension that reads the configuration of a cluster. */
+    public interface Importer extends Extension {
+        /**
+         * Returns the YAML of a scenario without faults, or throws a {@link ScenarioException} if the files are unusable.
+         *
+         * @param target the release, instead of the one in the files
+         */
+        String scenario(String name, List<Path> files, Optional<String> target);
+    }
+
     @Override
     public void run() {
         if (application && !configuration.isEmpty()) {
@@ -143,8 +155,13 @@ public final class InitCommand implements Runnable {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new UsageException(file + " already exists; name a new file");
         }
+        if (application) {
+            BundledExtensions.require(Term.OPTION, "--application");
+        }
         String template = application ? APPLICATION_TEMPLATE : TEMPLATE;
-        String text = configuration.isEmpty() ? template.formatted(name()) : imported();
+        String text = configuration.isEmpty()
+                ? template.formatted(name())
+                : Extensions.required(Importer.class, Term.OPTION, "--from").scenario(name(), configuration, target);
         try {
             Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (IOException e) {
@@ -157,17 +174,6 @@ public final class InitCommand implements Runnable {
                 application
                         ? "next: set its command and topics, then sunder crash-points " + file
                         : "next: sunder run " + file);
-    }
-
-    private String imported() {
-        Configuration read = ConfigurationFiles.read(configuration, target);
-        StringBuilder text = new StringBuilder();
-        read.notes().forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
-        text.append("# Add the faults to test; 'sunder list faults' shows all kinds.\n");
-        if (read.ephemeral()) {
-            text.append("# A scenario has no ephemeral storage, so use 'wipe' wherever a broker fails.\n");
-        }
-        return text + ScenarioWriter.text(read.scenario().withName(name()));
     }
 
     /** Returns the name of the file if a scenario may have it. */

@@ -1,20 +1,20 @@
 package io.sunder.harness.cli.setup;
 
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.console.WordWrap;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.search.trial.DefectCatalogue;
-import io.sunder.harness.search.trial.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.search.trial.UsageException;
+import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -129,8 +129,9 @@ public final class ListCommand implements Runnable {
                 FaultKinds.ALL.forEach(kind -> lines.put(kind.name(), kind.description()));
                 lines.put("(targets)", Selector.FORMS);
             }
-            case NEMESES -> List.of(NemesisKind.values()).forEach(kind -> lines.put(kind.label(), kind.description()));
-            case WORKLOADS -> Workload.all().forEach(workload -> lines.put(workload.name(), workload.description()));
+            case NEMESES -> NemesisKinds.ALL.forEach(kind -> lines.put(kind.label(), kind.description()));
+            case WORKLOADS ->
+                WorkloadParser.ALL.forEach(workload -> lines.put(workload.name(), workload.description()));
             case ANOMALIES -> {
                 for (Guarantee guarantee : Guarantee.values()) {
                     lines.put(guarantee.json(), "Guarantee: " + guarantee.description());

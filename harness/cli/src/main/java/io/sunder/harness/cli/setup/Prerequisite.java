@@ -1,9 +1,13 @@
 package io.sunder.harness.cli.setup;
 
 import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.Extension;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.WorkerRuntime;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.container.ContainerCheck;
@@ -12,8 +16,6 @@ import io.sunder.harness.runtime.container.ImageFinder;
 import io.sunder.harness.runtime.container.ImageRequest;
 import io.sunder.harness.runtime.container.Images;
 import io.sunder.harness.runtime.container.UnsupportedImageException;
-import io.sunder.harness.runtime.simulation.WorkerHost;
-import io.sunder.harness.runtime.simulation.WorkerHosts;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -49,10 +51,14 @@ public record Prerequisite(Grade grade, String subject, String description) {
 
     /** Checks all requirements, the most important first. */
     public static List<Prerequisite> checkAll(Path store) {
-        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), runtime()));
+        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), runtime(), extensions()));
         all.add(command("maven", List.of("mvn", "-version"), "needed to build Sunder", Grade.OPTIONAL));
         all.add(command("kill", List.of("/bin/sh", "-c", "command -v kill"), "needed to pause nodes", Grade.MISSING));
-        all.add(simulatorJdk());
+        for (ClusterRuntime runtime : Runtimes.all()) {
+            if (runtime instanceof WorkerRuntime worker) {
+                all.add(workers(worker));
+            }
+        }
         all.addAll(docker());
         String use = "optional, since Sunder has an embedded link engine";
         all.add(command("toxiproxy", List.of("toxiproxy-server", "-version"), use, Grade.OPTIONAL));
@@ -67,16 +73,21 @@ public record Prerequisite(Grade grade, String subject, String description) {
                 : missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
     }
 
-    private static Prerequisite simulatorJdk() {
+    private static Prerequisite workers(WorkerRuntime runtime) {
         try {
-            WorkerHost host = WorkerHosts.get();
-            return host.missingDownload()
-                    .map(what ->
-                            optional("simulation", what + " is not present; --runtime simulation tries to pull it"))
-                    .orElseGet(() -> ok("simulation", host.describe() + "; --runtime simulation can use it"));
+            return ok(runtime.name(), runtime.describeWorkers() + "; --runtime " + runtime.name() + " can use it");
         } catch (ClusterException e) {
-            return optional("simulation", String.valueOf(e.getMessage()));
+            return optional(runtime.name(), String.valueOf(e.getMessage()));
         }
+    }
+
+    private static Prerequisite extensions() {
+        List<String> names = Extensions.all().stream().map(Extension::name).toList();
+        String installed = names.isEmpty() ? "none" : String.join(", ", names);
+        List<String> absent = BundledExtensions.absent();
+        return absent.isEmpty()
+                ? ok("extensions", installed)
+                : optional("extensions", installed + "; not installed: " + String.join(", ", absent));
     }
 
     private static Prerequisite memory() {

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault.admin;
 
+import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
@@ -12,24 +13,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Base class of injections that use the Admin API. By default, the heal restores settings and releases all locks. */
-abstract class AdminInjection implements Injection {
+public abstract class AdminInjection implements Injection {
     private static final String TOPICS = "a topic";
 
-    final Administrator administrator;
-    final HealCheck healCheck;
+    protected final Administrator administrator;
+    protected final HealCheck healCheck;
 
     /** The changes that the heal undoes. */
-    final List<SettingsChange> changes = new ArrayList<>();
+    protected final List<SettingsChange> changes = new ArrayList<>();
 
     /** The witness, once there is one. */
-    Optional<String> proof = Optional.empty();
+    protected Optional<String> proof = Optional.empty();
 
     private final List<String> targets;
     private final FaultEffects effects;
     private final Set<String> lockedByAnyFault;
     private final List<String> locked = new ArrayList<>();
 
-    AdminInjection(FaultContext context, List<String> targets, FaultEffects effects) {
+    protected AdminInjection(FaultContext context, List<String> targets, FaultEffects effects) {
         this.administrator = context.administrator();
         this.healCheck = context.healCheck();
         this.lockedByAnyFault = context.lockedResources();
@@ -54,13 +55,13 @@ abstract class AdminInjection implements Injection {
 
     @Override
     public void heal() {
-        Injection.healEach(changes, change -> change.undo(healCheck));
+        BestEffort.forEach(changes, change -> change.undo(healCheck));
         // Unlock only after everything is restored, or the next fault would save this fault's values as the originals.
         unlockAll();
     }
 
     /** Locks a resource without waiting. Throws {@link FaultException} if another fault holds the lock. */
-    final void lock(String resource) {
+    protected final void lock(String resource) {
         if (!lockedByAnyFault.add(resource)) {
             throw new FaultException(resource + " is already being changed by another fault");
         }
@@ -68,21 +69,21 @@ abstract class AdminInjection implements Injection {
     }
 
     /** Locks a partition's replicas and their order. */
-    final void lockAssignment(String partition) {
+    protected final void lockAssignment(String partition) {
         lock("the replica assignment of " + partition);
     }
 
     /** Locks the topics' ids, partitions and log start offsets, which the workload and the history follow. */
-    final void lockTopics() {
+    protected final void lockTopics() {
         lock(TOPICS);
     }
 
     /** Returns whether a fault has {@linkplain #lockTopics locked the topics}. Other such faults wait for it. */
-    static boolean areTopicsLocked(FaultContext context) {
+    public static boolean areTopicsLocked(FaultContext context) {
         return context.lockedResources().contains(TOPICS);
     }
 
-    final void unlockAll() {
+    protected final void unlockAll() {
         locked.forEach(lockedByAnyFault::remove);
         locked.clear();
     }

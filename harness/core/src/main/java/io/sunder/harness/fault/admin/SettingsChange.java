@@ -10,20 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A temporary change to the configuration of one resource. */
-final class SettingsChange {
+public final class SettingsChange {
     private final Administrator administrator;
     private final SettingsOwner owner;
     private final Map<String, String> values;
     private final Map<String, Optional<String>> before = new HashMap<>();
 
-    SettingsChange(Administrator administrator, SettingsOwner owner, Map<String, String> values) {
+    public SettingsChange(Administrator administrator, SettingsOwner owner, Map<String, String> values) {
         this.administrator = administrator;
         this.owner = owner;
         this.values = Map.copyOf(values);
     }
 
     /** Applies the change. The old values are saved first, so that a failed change can be undone too. */
-    void apply() {
+    public void apply() {
         Map<String, String> found = administrator.settings(owner);
         values.keySet().forEach(name -> before.put(name, Optional.ofNullable(found.get(name))));
         Map<String, Optional<String>> changes = new HashMap<>();
@@ -32,7 +32,7 @@ final class SettingsChange {
     }
 
     /** Returns whether the cluster reports the new values. */
-    boolean isApplied() {
+    public boolean isApplied() {
         return administrator.settings(owner).entrySet().containsAll(values.entrySet());
     }
 

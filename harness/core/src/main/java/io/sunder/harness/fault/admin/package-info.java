@@ -1,3 +1,3 @@
-/** The faults that use the Admin API: elections, reassignments, settings, topics and voters. */
+/** Elections, and the base of all faults that use the Admin API. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.fault.admin;

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Node.Role;
 import io.sunder.harness.cluster.BrokerCluster;
+import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.Injection;
@@ -221,6 +222,6 @@ final class LinkInjection implements Injection {
     @Override
     public void heal() {
         healed = true;
-        Injection.healEach(applied, AppliedEffect::heal);
+        BestEffort.forEach(applied, AppliedEffect::heal);
     }
 }

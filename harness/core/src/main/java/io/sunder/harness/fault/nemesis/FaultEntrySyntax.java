@@ -2,6 +2,8 @@ package io.sunder.harness.fault.nemesis;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.node.CommandFault;
 import io.sunder.harness.io.yaml.ChoiceSyntax;
@@ -78,6 +80,9 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
         return Stream.of(
                         unknown.stream().filter(KIND_SYNONYMS::contains),
                         unknown.stream()
+                                .filter(name -> BundledExtensions.whyMissing(Term.FAULT, name)
+                                        .isPresent()),
+                        unknown.stream()
                                 .filter(name -> !FaultKinds.resembling(name).isEmpty()),
                         unknown.stream().filter(name -> !common.resembles(name)))
                 .flatMap(Function.identity())
@@ -111,6 +116,11 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
             FaultKind kind = named.stream().findFirst().orElse(FaultKinds.ALL.get(0));
             check.report(entry.key(name)
                     .error("unknown key '" + name + "'; the kind is itself the key, as in " + example(kind)));
+            return;
+        }
+        Optional<String> missing = BundledExtensions.whyMissing(Term.FAULT, name);
+        if (missing.isPresent()) {
+            check.report(entry.key(name).error(missing.get()));
             return;
         }
         List<FaultKind> similar = FaultKinds.resembling(name);

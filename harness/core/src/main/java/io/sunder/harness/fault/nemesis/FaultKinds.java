@@ -1,41 +1,17 @@
 package io.sunder.harness.fault.nemesis;
 
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.FaultKind;
-import io.sunder.harness.fault.admin.AddPartitionsFault;
-import io.sunder.harness.fault.admin.CleanFault;
-import io.sunder.harness.fault.admin.ConfigFault;
-import io.sunder.harness.fault.admin.DeleteRecordsFault;
+import io.sunder.harness.fault.FaultProvider;
 import io.sunder.harness.fault.admin.ElectFault;
-import io.sunder.harness.fault.admin.RaiseMetadataVersionFault;
-import io.sunder.harness.fault.admin.ReassignFault;
-import io.sunder.harness.fault.admin.RecreateTopicFault;
-import io.sunder.harness.fault.admin.RemoveVoterFault;
-import io.sunder.harness.fault.admin.ShuffleLeadersFault;
-import io.sunder.harness.fault.admin.ShuffleReplicasFault;
-import io.sunder.harness.fault.admin.ShuffleVotersFault;
-import io.sunder.harness.fault.admin.ThrottleReplicationFault;
-import io.sunder.harness.fault.disk.CorruptFault;
-import io.sunder.harness.fault.disk.DataLossFault;
-import io.sunder.harness.fault.disk.DiskErrorFault;
-import io.sunder.harness.fault.disk.DiskFullFault;
-import io.sunder.harness.fault.disk.FailLogDirFault;
-import io.sunder.harness.fault.disk.MoveReplicasFault;
-import io.sunder.harness.fault.disk.PowerLossFault;
-import io.sunder.harness.fault.disk.RemoteStoreFault;
-import io.sunder.harness.fault.disk.SlowDiskFault;
-import io.sunder.harness.fault.disk.TearFilesFault;
 import io.sunder.harness.fault.link.BridgeFault;
 import io.sunder.harness.fault.link.LinkEffects;
 import io.sunder.harness.fault.link.MajorityRingFault;
 import io.sunder.harness.fault.link.NetworkPartitionFault;
-import io.sunder.harness.fault.node.ClockSkewFault;
 import io.sunder.harness.fault.node.CommandFault;
-import io.sunder.harness.fault.node.CrashFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.PauseFault;
-import io.sunder.harness.fault.node.PreemptFault;
 import io.sunder.harness.fault.node.RollingFault;
-import io.sunder.harness.fault.node.StallThreadsFault;
 import io.sunder.harness.fault.node.StopFault;
 import io.sunder.harness.io.yaml.Suggestion;
 import java.util.List;
@@ -47,30 +23,19 @@ import java.util.stream.Stream;
  * random schedules all use it.
  */
 public final class FaultKinds {
-    /** All kinds, in the order of the documentation. */
-    public static final List<FaultKind> ALL = Stream.of(
+    private static final List<FaultKind> OWN = Stream.of(
                     LinkEffects.KINDS,
                     NetworkPartitionFault.KINDS,
                     List.of(BridgeFault.KIND, MajorityRingFault.KIND),
-                    List.of(KillFault.KIND, StopFault.KIND, CorruptFault.KIND, RollingFault.RESTART),
-                    List.of(DiskFullFault.KIND, ClockSkewFault.KIND, RollingFault.UPGRADE),
-                    DataLossFault.KINDS,
-                    List.of(TearFilesFault.KIND, FailLogDirFault.KIND, MoveReplicasFault.KIND),
-                    List.of(ElectFault.KIND, ShuffleLeadersFault.KIND),
-                    List.of(ReassignFault.KIND, ThrottleReplicationFault.KIND, ConfigFault.KIND),
-                    List.of(RemoveVoterFault.KIND, ShuffleVotersFault.KIND, RaiseMetadataVersionFault.KIND),
-                    List.of(
-                            ShuffleReplicasFault.KIND,
-                            AddPartitionsFault.KIND,
-                            DeleteRecordsFault.KIND,
-                            RecreateTopicFault.KIND),
-                    List.of(CleanFault.KIND),
-                    List.of(RemoteStoreFault.ERROR, RemoteStoreFault.SLOW),
-                    List.of(PauseFault.KIND, CommandFault.KIND),
-                    List.of(PowerLossFault.KIND, SlowDiskFault.KIND, DiskErrorFault.KIND),
-                    List.of(PreemptFault.KIND, StallThreadsFault.KIND, CrashFault.KIND))
+                    List.of(KillFault.KIND, StopFault.KIND, PauseFault.KIND),
+                    List.of(RollingFault.RESTART, RollingFault.UPGRADE),
+                    List.of(ElectFault.KIND, CommandFault.KIND))
             .flatMap(List::stream)
             .toList();
+
+    /** All kinds, in the order of the documentation: those of the core, and then those of each extension. */
+    public static final List<FaultKind> ALL =
+            Extensions.extend("fault", OWN, FaultProvider.class, FaultProvider::faults, FaultKind::name);
 
     private FaultKinds() {}
 

@@ -2,6 +2,7 @@ package io.sunder.harness.fault.nemesis;
 
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.EventSelector;
 import io.sunder.harness.fault.Fault;
@@ -17,7 +18,6 @@ import io.sunder.harness.io.yaml.ListSyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.ScalarSyntax;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;

@@ -1,12 +1,13 @@
 package io.sunder.harness.fault.node;
 
-import io.sunder.harness.application.Instance;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.cluster.Instance;
+import io.sunder.harness.error.BestEffort;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.event.FaultEffects;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Kills, pauses or stops instances of the application. It has no effects, because it excuses nothing in the cluster.
  */
-class InstanceInjection implements Injection {
+public class InstanceInjection implements Injection {
     /** The time for which the heal of a stop waits for the exit, before it kills the instance. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
@@ -29,7 +30,7 @@ class InstanceInjection implements Injection {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** What is done to the instances. */
-    enum Action {
+    public enum Action {
         KILL,
         PAUSE,
         STOP
@@ -43,7 +44,7 @@ class InstanceInjection implements Injection {
     private final Map<Instance, String> proofs = new HashMap<>();
     private Optional<String> whyNoWitness = Optional.empty();
 
-    InstanceInjection(FaultContext context, Selector selected, Action action) {
+    public InstanceInjection(FaultContext context, Selector selected, Action action) {
         this.action = action;
         this.instances = selected.ids().stream().map(context::instance).toList();
     }
@@ -137,7 +138,7 @@ class InstanceInjection implements Injection {
 
     @Override
     public void heal() {
-        Injection.healEach(injected, instance -> {
+        BestEffort.forEach(injected, instance -> {
             switch (action) {
                 case KILL -> instance.start();
                 case PAUSE -> instance.resume();

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.HealCheck;
@@ -23,7 +24,7 @@ public abstract class NodeInjection implements Injection {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
     protected final BrokerCluster cluster;
-    final HealCheck healCheck;
+    protected final HealCheck healCheck;
 
     /** One node id for each targeted process. */
     protected final List<Integer> ids;
@@ -81,7 +82,7 @@ public abstract class NodeInjection implements Injection {
 
     @Override
     public void heal() {
-        Injection.healEach(injected, this::startIfExited);
+        BestEffort.forEach(injected, this::startIfExited);
     }
 
     /** Returns a node's name in events and reports, such as {@code broker-2} or {@code controller-101}. */

@@ -1,6 +1,7 @@
 package io.sunder.harness.fault.node;
 
 import io.sunder.harness.cluster.ClusterNode.NodeState;
+import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext;
@@ -84,7 +85,7 @@ public record PauseFault(Selector nodes) implements Fault {
 
         @Override
         public void heal() {
-            Injection.healEach(injected, id -> {
+            BestEffort.forEach(injected, id -> {
                 if (isPaused(id)) {
                     cluster.node(id).resume();
                 }

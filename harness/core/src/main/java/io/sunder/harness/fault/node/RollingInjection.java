@@ -2,12 +2,12 @@ package io.sunder.harness.fault.node;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Roles;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.time.Duration;
 import java.util.List;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The faults that a {@link FaultTemplate} draws: a first one, and any number that follow its injection. Each can wait
+ * The faults that a {@code FaultTemplate} draws: a first one, and any number that follow its injection. Each can wait
  * for a protocol event. If that does not occur soon, the fault is injected without it, so that the episode stays short.
  *
  * @param isLast whether the chain starts when all other faults are healed, instead of at its planned time
@@ -50,24 +50,24 @@ public record FaultChain(List<Step> steps, boolean isLast) {
         steps = List.copyOf(steps);
     }
 
-    static FaultChain of(Fault fault) {
+    public static FaultChain of(Fault fault) {
         return new FaultChain(List.of(), false).and(fault);
     }
 
     /** Returns a copy with a further fault. */
-    FaultChain and(Fault fault) {
+    public FaultChain and(Fault fault) {
         Step step = new Step(fault, Optional.empty(), Optional.empty(), Duration.ZERO, false);
         return new FaultChain(Stream.concat(steps.stream(), Stream.of(step)).toList(), isLast);
     }
 
     /** Returns a copy whose last fault waits for an event. */
-    FaultChain at(EventFilter event) {
+    public FaultChain at(EventFilter event) {
         return withLast(
                 new Step(last().fault, Optional.of(event), last().duration, last().delay, last().untilRecovered));
     }
 
     /** Returns a copy whose last fault has a fixed duration. */
-    FaultChain lasting(int millis) {
+    public FaultChain lasting(int millis) {
         return withLast(new Step(
                 last().fault,
                 last().event,
@@ -77,18 +77,18 @@ public record FaultChain(List<Step> steps, boolean isLast) {
     }
 
     /** Returns a copy whose last fault is injected later. A message then does not wait for the injection. */
-    FaultChain delayed(int millis) {
+    public FaultChain delayed(int millis) {
         return withLast(new Step(
                 last().fault, last().event, last().duration, Duration.ofMillis(millis), last().untilRecovered));
     }
 
     /** Returns a copy whose last fault stays active until the rest of the cluster has recovered. */
-    FaultChain untilRecovered() {
+    public FaultChain untilRecovered() {
         return withLast(new Step(last().fault, last().event, last().duration, last().delay, true));
     }
 
     /** Returns a copy that starts when all other faults are healed. */
-    FaultChain afterAllOthers() {
+    public FaultChain afterAllOthers() {
         return new FaultChain(steps, true);
     }
 
@@ -103,7 +103,7 @@ public record FaultChain(List<Step> steps, boolean isLast) {
     }
 
     /** Returns whether this is a single fault that waits for no event. */
-    boolean isPlain() {
+    public boolean isPlain() {
         return !isLast && steps.size() == 1 && last().event.isEmpty();
     }
 

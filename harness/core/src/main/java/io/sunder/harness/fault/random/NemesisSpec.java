@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The settings of a random nemesis, which draws its faults from the run's seed.
@@ -83,12 +82,16 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
 
     private static Syntax kindSyntax() {
         Map<String, String> descriptions = new LinkedHashMap<>();
-        Stream.of(NemesisKind.values()).forEach(kind -> descriptions.put(kind.label(), kind.description()));
+        NemesisKinds.ALL.forEach(kind -> descriptions.put(kind.label(), kind.description()));
         return new NamedSyntax("nemesis-kind", ScalarSyntax.described(descriptions, "is not a kind of random faults"));
     }
 
     private static NemesisKind kind(YamlValue name) {
-        return NemesisKind.of(name.text()).orElseThrow();
+        try {
+            return NemesisKinds.named(name.text());
+        } catch (IllegalArgumentException e) {
+            throw name.error(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns the YAML form that {@link #read} accepts. */

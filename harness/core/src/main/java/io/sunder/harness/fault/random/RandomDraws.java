@@ -7,7 +7,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
 /** Random choices from one generator. Not thread-safe. */
-public sealed class RandomDraws permits FaultDraw {
+public class RandomDraws {
     private final RandomGenerator random;
 
     public RandomDraws(RandomGenerator random) {

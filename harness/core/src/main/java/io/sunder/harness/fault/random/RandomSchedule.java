@@ -4,7 +4,6 @@ import static org.apache.commons.lang3.ObjectUtils.max;
 import static org.apache.commons.lang3.ObjectUtils.min;
 
 import io.sunder.harness.fault.Fault;
-import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.PartitionRole;
@@ -14,9 +13,7 @@ import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
-import io.sunder.harness.fault.node.KillFault;
-import io.sunder.harness.fault.node.PauseFault;
-import io.sunder.harness.fault.node.StopFault;
+import io.sunder.harness.fault.random.NemesisKind.Trait;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Direction;
 import java.time.Duration;
@@ -24,10 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
- * Spreads faults from the {@link FaultTemplates} over a run. Bursts, steady phases and quiet periods alternate, and
+ * Spreads faults of some {@link NemesisKind}s over a run. Bursts, steady phases and quiet periods alternate, and
  * each phase has its own mix of kinds. A fault that disables a leader or its followers often triggers a second fault,
  * because replication is most fragile just after an election or an ISR shrink. All faults are optional, since a random
  * fault may have no effect.
@@ -105,7 +101,7 @@ public final class RandomSchedule {
         while (now.compareTo(until) < 0) {
             if (countAfter(healTimes, now) < MAX_CONCURRENT_FAULTS) {
                 NemesisKind kind = kinds.get(draws.index(weights));
-                if (!kind.disablesBrokers()
+                if (!kind.has(Trait.DISABLES_BROKERS)
                         || countAfter(recoveryTimes, now) < minority
                         || draws.happens(MAJORITY_LOSS_PROBABILITY)) {
                     addFault(now, kind);
@@ -127,8 +123,8 @@ public final class RandomSchedule {
         Fault fault = drawn.fault();
         String id = "n" + ++count;
         add(id, drawn.event().map(event -> atEvent(event, at)).orElse(new Anchor.At(at)), at, fault, kind);
-        if (kind == NemesisKind.THROTTLE) {
-            // In-sync replicas are never throttled, so a follower has to fall behind first.
+        if (kind.has(Trait.NEEDS_LAGGING_FOLLOWER)) {
+
             Fault lag = LinkFault.between(
                     new Blackhole(),
                     Direction.BOTH,
@@ -164,13 +160,9 @@ public final class RandomSchedule {
         Selector victim = new Selector.ByPartitionRole(
                 disabled == PartitionRole.FOLLOWERS ? PartitionRole.LAST_IN_ISR : PartitionRole.LEADER, partition);
         NemesisKind kind = draws.elementOf(kinds);
-        Fault fault = switch (kind) {
-            case KILL -> new KillFault(victim);
-            case STOP -> new StopFault(victim);
-            case PAUSE -> new PauseFault(victim);
-            case INSTANCE -> new KillFault(InstanceSelector.ANY);
-            default -> draw(kind, partition, draws).fault();
-        };
+        Fault fault = kind.onVictim()
+                .map(aimed -> aimed.apply(victim))
+                .orElseGet(() -> draw(kind, partition, draws).fault());
         Condition trigger = switch (disabled) {
             case LEADER, LAST_IN_ISR -> new Condition.LeaderChanged(partition);
             case FOLLOWER, FOLLOWERS, ISR_FOLLOWER -> new Condition.IsrShrunk(partition);
@@ -188,20 +180,14 @@ public final class RandomSchedule {
         faults.add(new FaultSpec(id, anchor, min(duration, remaining), fault, true));
         Duration healTime = expectedStart.plus(duration);
         healTimes.add(healTime);
-        if (kind.disablesBrokers()) {
-            boolean losesData = kind == NemesisKind.DISK || kind == NemesisKind.POWER_LOSS;
-            recoveryTimes.add(losesData ? healTime.plus(CATCH_UP_TIME) : healTime);
+        if (kind.has(Trait.DISABLES_BROKERS)) {
+            recoveryTimes.add(kind.has(Trait.LOSES_DATA) ? healTime.plus(CATCH_UP_TIME) : healTime);
         }
     }
 
     /** Draws a fault of a kind that affects the partition, given as {@code topic-number}. */
     static FaultChain.Step draw(NemesisKind kind, String partition, RandomDraws draws) {
-        List<FaultTemplate> templates = Stream.of(FaultTemplates.ALL, FaultTemplates.SIMULATED, InstanceTemplates.ALL)
-                .flatMap(List::stream)
-                .filter(template -> template.nemesisKind().equals(Optional.of(kind)))
-                .toList();
-        return draws.elementOf(templates)
-                .chain()
+        return draws.elementOf(kind.templates())
                 .apply(new FaultDraw(partition, draws))
                 .steps()
                 .get(0);

@@ -1,3 +1,3 @@
-/** Draws random faults from templates, for a random nemesis and for hunts. */
+/** Draws the schedule of a random nemesis from a seed. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.fault.random;

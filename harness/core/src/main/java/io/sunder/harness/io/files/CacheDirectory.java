@@ -1,6 +1,8 @@
 package io.sunder.harness.io.files;
 
 import com.sun.security.auth.module.UnixSystem;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

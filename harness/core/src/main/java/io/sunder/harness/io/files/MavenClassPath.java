@@ -3,6 +3,8 @@ package io.sunder.harness.io.files;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.sunder.harness.io.files;
 
 import eu.maveniverse.maven.mima.context.ContextOverrides;
+import io.sunder.harness.error.ClusterException;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.sunder.harness.io.files;
 
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.extension.Extension;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -46,13 +48,31 @@ public final class ModuleClassPath {
         });
     }
 
+    /** Returns the jar or directory of an extension, followed by those of its dependencies if it is one of Sunder's. */
+    public static List<Path> of(Extension extension) {
+        String artifactId = "sunder-" + extension.name();
+        return LOADER.getResource(listName(artifactId)) == null
+                ? List.of(location(extension.getClass()))
+                : of(artifactId);
+    }
+
     /** Returns the jar or directory of a module alone, or throws as {@link #of} does. */
     public static Path location(String artifactId) {
         return root(dependencyList(artifactId));
     }
 
+    /** Returns the jar or directory from which a class was loaded. */
+    public static Path location(Class<?> type) {
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
+    private static String listName(String artifactId) {
+        return "META-INF/sunder/" + artifactId + ".classpath";
+    }
+
     private static URL dependencyList(String artifactId) {
-        String name = "META-INF/sunder/" + artifactId + ".classpath";
+        String name = listName(artifactId);
         URL list = LOADER.getResource(name);
         if (list == null) {
             throw new ClusterException("the harness is incomplete: " + name + " is missing; build it with Maven");

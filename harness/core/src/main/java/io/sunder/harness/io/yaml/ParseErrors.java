@@ -1,5 +1,6 @@
 package io.sunder.harness.io.yaml;
 
+import io.sunder.harness.error.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

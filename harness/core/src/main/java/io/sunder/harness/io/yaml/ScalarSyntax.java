@@ -1,5 +1,6 @@
 package io.sunder.harness.io.yaml;
 
+import io.sunder.harness.error.ScenarioException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.sunder.harness.io.yaml;
 
+import io.sunder.harness.error.ScenarioException;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.sunder.harness.run.admin;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.AdminException;
-import io.sunder.harness.run.directory.RunException;
 
 /** A request of the run that a fault needs. Its failure is the cluster's, and not that of the harness. */
 @FunctionalInterface

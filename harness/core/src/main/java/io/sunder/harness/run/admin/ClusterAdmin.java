@@ -1,9 +1,9 @@
 package io.sunder.harness.run.admin;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Administrator;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.admin.KafkaAdministrator;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.workloads.client.PartitionNames;
 import java.time.Duration;
 import java.util.Collection;

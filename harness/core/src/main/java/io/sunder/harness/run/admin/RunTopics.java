@@ -1,12 +1,12 @@
 package io.sunder.harness.run.admin;
 
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.io.yaml.ScenarioException;
-import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.client.BrokerConnection;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.evidence.NodeData;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.harness.io.files.StateFile;

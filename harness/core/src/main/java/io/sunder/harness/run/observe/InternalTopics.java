@@ -1,8 +1,8 @@
 package io.sunder.harness.run.observe;
 
 import io.sunder.harness.broker.metadata.DynamicSettings;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.admin.RunTopics;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.PartitionName;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode;
 import io.sunder.harness.cluster.IncarnationEvents;
 import io.sunder.harness.cluster.NodeExit;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.histories.history.event.ExitCause;
 import io.sunder.histories.history.event.NodeEvent;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.sunder.harness.run.observe;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.link.LinkException;
 import io.sunder.harness.link.LinkMesh;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import java.time.Duration;
 import java.util.Optional;

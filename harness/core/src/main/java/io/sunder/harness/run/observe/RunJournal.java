@@ -1,9 +1,9 @@
 package io.sunder.harness.run.observe;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.link.trace.TraceRecorder.TracedHistory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.PartitionName;
@@ -16,7 +16,7 @@ import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import io.sunder.histories.history.event.PartitionReport;
 import io.sunder.histories.history.write.HistoryRecorder;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

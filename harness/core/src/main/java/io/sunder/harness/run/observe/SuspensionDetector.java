@@ -1,7 +1,7 @@
 package io.sunder.harness.run.observe;
 
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.sunder.harness.run.phase.RunPart;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.histories.history.event.MetadataDifference;
 import io.sunder.histories.history.event.QuorumEvent.MetadataComparison;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.sunder.harness.run.part;
 
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.admin.RunTopics;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.ClusterView;
 import io.sunder.harness.run.observe.Observer;
 import io.sunder.harness.run.observe.ObserverConnection;

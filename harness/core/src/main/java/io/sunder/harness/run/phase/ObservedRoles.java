@@ -1,8 +1,8 @@
 package io.sunder.harness.run.phase;
 
-import io.sunder.harness.application.Instance;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.metadata.QuorumView;
+import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.fault.InstanceSelector;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;

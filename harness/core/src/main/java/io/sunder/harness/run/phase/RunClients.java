@@ -1,10 +1,10 @@
 package io.sunder.harness.run.phase;
 
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.RunJournal;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunContext;

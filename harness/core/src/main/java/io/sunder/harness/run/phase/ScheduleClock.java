@@ -2,7 +2,7 @@ package io.sunder.harness.run.phase;
 
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;

@@ -1,21 +1,21 @@
 package io.sunder.harness.run.phase;
 
-import io.sunder.harness.application.Deployment;
-import io.sunder.harness.application.Instance;
-import io.sunder.harness.application.InstanceLinks;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.harness.cluster.AttachedCluster;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.cluster.Instance;
+import io.sunder.harness.cluster.InstanceLinks;
 import io.sunder.harness.cluster.NeverReadyException;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogPositions;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.StartFaults;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.link.Delay;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkException;
@@ -26,7 +26,6 @@ import io.sunder.harness.link.trace.TraceRecorder.MetadataLog;
 import io.sunder.harness.link.trace.TraceRecorder.MetadataLog.Visibility;
 import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.admin.ClusterAdmin;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.runtime.ClusterRequest;
@@ -41,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The cluster of a run and its mesh of links. Startup verifies that all connections between nodes use the links. */
@@ -53,7 +53,7 @@ public final class TestBed implements AutoCloseable {
     private final LogPositions logs;
     private final TraceRecorder trace;
 
-    private volatile Optional<Deployment> instances = Optional.empty();
+    private volatile Supplier<List<? extends Instance>> instances = List::of;
 
     private StartFaults startFaults = new StartFaults(List.of(), fault -> Optional.empty());
 
@@ -266,13 +266,14 @@ public final class TestBed implements AutoCloseable {
         return instanceLinks;
     }
 
-    public void attach(Deployment running) {
-        instances = Optional.of(running);
+    /** Lets faults select the instances of an application. */
+    public void attach(Supplier<List<? extends Instance>> running) {
+        instances = running;
     }
 
     /** Returns the instances of the application, once the workload has created them. */
     List<Instance> instances() {
-        return instances.map(Deployment::all).orElse(List.of());
+        return List.copyOf(instances.get());
     }
 
     Optional<String> image() {

@@ -1,14 +1,15 @@
 package io.sunder.harness.run.phase;
 
 import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.admin.RunTopics;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.ClusterView;
 import io.sunder.harness.run.observe.InternalTopics;
 import io.sunder.harness.run.observe.Observer;
@@ -105,12 +106,8 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
                         + ", but the target does not support " + api.name));
             }
         };
-        workload.feature().ifPresent(feature -> {
-            switch (feature) {
-                case TRANSACTIONS -> need.accept("transactions", ApiKeys.END_TXN);
-                case SHARE_GROUPS -> need.accept("share groups", ApiKeys.SHARE_FETCH);
-            }
-        });
+        workload.requiredApi()
+                .ifPresent(api -> need.accept(Capability.providing(api).description(), api));
         if (!workload.coordinatorTopics().isEmpty()) {
             need.accept("groups", ApiKeys.OFFSET_COMMIT);
         }

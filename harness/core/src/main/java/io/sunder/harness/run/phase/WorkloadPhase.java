@@ -1,5 +1,6 @@
 package io.sunder.harness.run.phase;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
@@ -8,7 +9,6 @@ import io.sunder.harness.io.console.LiveStatus;
 import io.sunder.harness.io.console.LiveStatus.ActiveFault;
 import io.sunder.harness.run.admin.ClusterAdmin;
 import io.sunder.harness.run.admin.RunTopics;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.ControllerObserver;
 import io.sunder.harness.run.observe.NodeJournal;
 import io.sunder.harness.run.observe.Observer;

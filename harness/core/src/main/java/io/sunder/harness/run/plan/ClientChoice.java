@@ -1,10 +1,10 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.io.files.ModuleClassPath;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.workloads.adapter.JavaAdapter;

@@ -1,7 +1,7 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;

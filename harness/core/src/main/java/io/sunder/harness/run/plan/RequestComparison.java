@@ -99,7 +99,7 @@ public final class RequestComparison {
      * Returns all warnings. A local build always runs its own jars, so its version is not compared.
      *
      * @param log the beginning of the first broker's log
-     * @throws io.sunder.harness.io.files.ClusterException if that broker runs another release than the target
+     * @throws io.sunder.harness.error.ClusterException if that broker runs another release than the target
      */
     public List<String> compare(String log, Optional<String> image) {
         if (cluster.target() instanceof ApacheKafka.Release release) {

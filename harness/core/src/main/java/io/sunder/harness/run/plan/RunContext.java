@@ -3,7 +3,7 @@ package io.sunder.harness.run.plan;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.commons.io.function.IORunnable;

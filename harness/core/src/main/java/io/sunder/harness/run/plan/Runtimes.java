@@ -1,19 +1,29 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.BundledExtensions.Term;
+import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.RuntimeProvider;
 import io.sunder.harness.runtime.container.ContainerRuntime;
 import io.sunder.harness.runtime.process.ProcessRuntime;
-import io.sunder.harness.runtime.simulation.SimulationRuntime;
 import io.sunder.harness.scenario.Scenario;
 import java.util.List;
+import java.util.Optional;
 
 /** The registry of runtimes. Other code gets one by its name or for a purpose, and reads its properties. */
 public final class Runtimes {
 
     private static final ClusterRuntime PROCESS = new ProcessRuntime();
-    private static final ClusterRuntime SIMULATION = new SimulationRuntime();
+
     private static final ClusterRuntime CONTAINERS = new ContainerRuntime();
-    private static final List<ClusterRuntime> ALL = List.of(PROCESS, CONTAINERS, SIMULATION);
+    private static final List<ClusterRuntime> ALL = Extensions.extend(
+            "runtime",
+            List.of(PROCESS, CONTAINERS),
+            RuntimeProvider.class,
+            RuntimeProvider::runtimes,
+            ClusterRuntime::name);
 
     private Runtimes() {}
 
@@ -37,9 +47,19 @@ public final class Runtimes {
         return runtime.equals(byDefault());
     }
 
-    /** Returns the runtime that replays exactly, which searches prefer. */
+    /** Returns all runtimes: those of the core, and then those of the extensions. */
+    public static List<ClusterRuntime> all() {
+        return ALL;
+    }
+
+    /** Returns the runtime that replays exactly, which searches prefer; empty if no extension has one. */
+    public static Optional<ClusterRuntime> findForExactReplay() {
+        return ALL.stream().filter(ClusterRuntime::replaysExactly).findFirst();
+    }
+
+    /** Returns the runtime that replays exactly, or throws a {@link UsageException} that names its extension. */
     public static ClusterRuntime forExactReplay() {
-        return SIMULATION;
+        return findForExactReplay().orElseGet(() -> UsageException.wrapInvalid(() -> named("simulation")));
     }
 
     /** Returns the runtime whose nodes come from images. */
@@ -56,8 +76,9 @@ public final class Runtimes {
         List<String> names = names();
         if (!names.contains(name)) {
             int last = names.size() - 1;
-            throw new IllegalArgumentException("'" + name + "' is not a runtime; expected "
-                    + String.join(", ", names.subList(0, last)) + " or " + names.get(last));
+            throw new IllegalArgumentException(BundledExtensions.whyMissing(Term.RUNTIME, name)
+                    .orElse("'" + name + "' is not a runtime; expected " + String.join(", ", names.subList(0, last))
+                            + " or " + names.get(last)));
         }
         return ALL.get(names.indexOf(name));
     }

@@ -1,12 +1,12 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;

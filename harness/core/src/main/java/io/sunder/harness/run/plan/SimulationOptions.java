@@ -1,9 +1,7 @@
 package io.sunder.harness.run.plan;
 
-import io.sunder.harness.runtime.simulation.SimulationWorker;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
-import java.util.List;
 import java.util.OptionalInt;
+import org.slf4j.event.Level;
 
 /**
  * How a simulation is observed. None of these options affects its steps or its history.
@@ -11,9 +9,9 @@ import java.util.OptionalInt;
  * @param logLevel below INFO, each node also writes a {@code debug.log}
  * @param debuggerPort the loopback port on which the worker waits for a debugger before it starts
  */
-public record SimulationOptions(LogLevel logLevel, OptionalInt debuggerPort, FollowUp followUp) {
+public record SimulationOptions(Level logLevel, OptionalInt debuggerPort, FollowUp followUp) {
     public static final SimulationOptions DEFAULT =
-            new SimulationOptions(LogLevel.INFO, OptionalInt.empty(), FollowUp.REPORT_AND_REPLAY);
+            new SimulationOptions(Level.INFO, OptionalInt.empty(), FollowUp.REPORT_AND_REPLAY);
 
     /** What is done after the verdict has been saved. */
     public enum FollowUp {
@@ -27,15 +25,5 @@ public record SimulationOptions(LogLevel logLevel, OptionalInt debuggerPort, Fol
 
     public SimulationOptions withFollowUp(FollowUp newFollowUp) {
         return new SimulationOptions(logLevel, debuggerPort, newFollowUp);
-    }
-
-    /** Returns the options that the worker's JVM needs. */
-    public List<String> jvmOptions() {
-        return debuggerPort.isEmpty()
-                ? List.of()
-                : List.of(
-                        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:"
-                                + debuggerPort.getAsInt(),
-                        "-D" + SimulationWorker.DEBUGGER_PROPERTY + "=true");
     }
 }

@@ -1,7 +1,7 @@
 package io.sunder.harness.run.plan;
 
 import io.sunder.harness.broker.metadata.DynamicSettings;
-import io.sunder.harness.run.directory.RunException;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;

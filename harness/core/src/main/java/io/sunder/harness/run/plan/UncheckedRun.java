@@ -1,7 +1,7 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.histories.verdict.VerdictJson;
 import java.time.Duration;
 import org.slf4j.LoggerFactory;

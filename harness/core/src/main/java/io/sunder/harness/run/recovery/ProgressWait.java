@@ -2,7 +2,7 @@ package io.sunder.harness.run.recovery;
 
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.workloads.client.ClientProgress;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

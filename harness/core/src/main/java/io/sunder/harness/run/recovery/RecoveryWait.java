@@ -3,7 +3,7 @@ package io.sunder.harness.run.recovery;
 import io.sunder.harness.run.recovery.RecoveryProgress.Sample;
 import io.sunder.histories.history.event.RecoveryReport;
 import io.sunder.histories.history.event.RecoveryReport.NodeStatus;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

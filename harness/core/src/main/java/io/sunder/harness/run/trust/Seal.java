@@ -1,10 +1,10 @@
 package io.sunder.harness.run.trust;
 
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.runtime.ClusterRuntime;
 import java.io.IOException;
 import java.io.InputStream;

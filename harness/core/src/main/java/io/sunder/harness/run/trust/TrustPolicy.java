@@ -1,7 +1,7 @@
 package io.sunder.harness.run.trust;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.verdict.Printable;
 import java.io.IOException;

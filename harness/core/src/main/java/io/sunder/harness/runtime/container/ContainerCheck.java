@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.container;
 
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.runtime.ImageSettings;
 import java.time.Duration;
 import java.util.List;

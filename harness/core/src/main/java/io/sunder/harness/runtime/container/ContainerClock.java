@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.NodeClock;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

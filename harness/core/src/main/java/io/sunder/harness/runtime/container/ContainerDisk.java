@@ -4,7 +4,7 @@ import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.NodeDisk;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.util.Map;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.WaitContainerCondition;
 import com.github.dockerjava.api.model.WaitResponse;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;

@@ -9,8 +9,8 @@ import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.Credentials;
 import io.sunder.harness.cluster.MeshCheck;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.proxy.EngineAddress;
 import java.net.InetSocketAddress;
@@ -135,12 +135,12 @@ public final class DockerCluster extends BrokerCluster {
         }
     }
 
-    RunNetwork network() {
+    public RunNetwork network() {
         return network;
     }
 
     /** Returns an image that has Java and a shell. */
-    String javaImage() {
+    public String javaImage() {
         return Objects.requireNonNull(engines.get(Addresses.CLIENT)).container().image();
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.link.RealToxiproxy;
 import io.sunder.harness.proxy.EngineAddress;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * The class path of the embedded link engine. It is copied into containers of any image that has Java, so the engine
  * needs no image of its own and always has the harness's version.
  */
-final class EngineJars {
+public final class EngineJars {
     private static final String DIRECTORY = "/opt/sunder";
 
     private EngineJars() {}
@@ -19,7 +19,7 @@ final class EngineJars {
     /**
      * Returns the command that runs a main class. The JVM is small, because several share the machine with the nodes.
      */
-    static List<String> command(Class<?> main) {
+    public static List<String> command(Class<?> main) {
         return List.of(
                 "java",
                 "-Xms16m",
@@ -32,7 +32,7 @@ final class EngineJars {
                 main.getName());
     }
 
-    static void copyTo(ContainerFiles container) {
+    public static void copyTo(ContainerFiles container) {
         Map<String, Path> files = new TreeMap<>();
         for (Path element : classPath()) {
             if (Files.isDirectory(element)) {

@@ -5,9 +5,9 @@ import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.files.CacheDirectory;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine.EngineKind;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ public final class ImageFinder {
     }
 
     /** Returns at least one present image that has Java, in order of preference. */
-    List<String> javaImages(ImageSettings settings) {
+    public List<String> javaImages(ImageSettings settings) {
         if (settings.kafka().isPresent()) {
             return List.of(ensurePresent(settings.nodes(KAFKA).orElseThrow(), KAFKA.family()));
         }

@@ -2,7 +2,7 @@ package io.sunder.harness.runtime.container;
 
 import com.github.dockerjava.api.DockerClient;
 import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.container.ImageBuilder.ContextEntry;
 import io.sunder.histories.history.IoReason;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.sunder.harness.cluster.FailedLogDirs;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.RemoteStore;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;

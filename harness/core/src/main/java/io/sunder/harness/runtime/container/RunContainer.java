@@ -7,7 +7,7 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ public class RunContainer extends GenericContainer<RunContainer> {
         return image;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -88,7 +88,7 @@ public class RunContainer extends GenericContainer<RunContainer> {
                 .withPortBindings(ports));
     }
 
-    static HostConfig hostConfig(CreateContainerCmd command) {
+    public static HostConfig hostConfig(CreateContainerCmd command) {
         return Objects.requireNonNull(command.getHostConfig());
     }
 

@@ -4,7 +4,7 @@ import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network.Ipam;
 import io.sunder.harness.cluster.Addresses;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.testcontainers.containers.Network;
 
 /** The private network of a run, with static addresses. It owns the run's containers and volumes. Thread-safe. */
-final class RunNetwork implements AutoCloseable {
+public final class RunNetwork implements AutoCloseable {
     private static final int ATTEMPTS = 10;
 
     private final DockerDaemon daemon;
@@ -40,7 +40,7 @@ final class RunNetwork implements AutoCloseable {
      * configured subnet. This method therefore creates and removes a probe network, and then requests its subnet. It
      * retries if another run takes the subnet in between.
      */
-    static RunNetwork create(DockerDaemon daemon) {
+    public static RunNetwork create(DockerDaemon daemon) {
         Leftovers.remove(daemon, Leftovers.MIN_AGE);
         String name = RunContainer.newName();
         for (int attempt = 1; ; attempt++) {
@@ -84,21 +84,21 @@ final class RunNetwork implements AutoCloseable {
         }
     }
 
-    DockerDaemon daemon() {
+    public DockerDaemon daemon() {
         return daemon;
     }
 
     /** Returns the name prefix of all the run's resources. */
-    String name() {
+    public String name() {
         return name;
     }
 
-    Subnet subnet() {
+    public Subnet subnet() {
         return subnet;
     }
 
     /** Returns a new container of this network, which is not started yet. {@code role} ends its name. */
-    ShellContainer container(String image, String role, InetAddress address) {
+    public ShellContainer container(String image, String role, InetAddress address) {
         return add(new ShellContainer(daemon, image, name + "-" + role), address);
     }
 
@@ -111,7 +111,7 @@ final class RunNetwork implements AutoCloseable {
     }
 
     /** Makes a container that is not started yet a part of the run, without an address. */
-    synchronized <T extends RunContainer> T own(T container) {
+    public synchronized <T extends RunContainer> T own(T container) {
         if (closed) {
             throw new ClusterException("the network " + name + " has been removed");
         }
@@ -121,7 +121,7 @@ final class RunNetwork implements AutoCloseable {
     }
 
     /** Returns the name of a volume, and creates it on first use with the options of Docker's local driver. */
-    synchronized String volume(String role, Map<String, String> options) {
+    public synchronized String volume(String role, Map<String, String> options) {
         String volume = name + "-" + role;
         if (volumes.add(volume)) {
             daemon.call(
@@ -146,7 +146,7 @@ final class RunNetwork implements AutoCloseable {
     }
 
     /** An IPv4 subnet, given by its network address and prefix length. */
-    record Subnet(int first, int bits) {
+    public record Subnet(int first, int bits) {
         /** Parses CIDR notation such as {@code 172.18.0.0/16}. */
         static Subnet parse(String text) {
             int slash = text.indexOf('/');
@@ -174,7 +174,7 @@ final class RunNetwork implements AutoCloseable {
         }
 
         /** Returns a host address, counted from 0 at the last one. */
-        InetAddress addressFromEnd(int index) {
+        public InetAddress addressFromEnd(int index) {
             return address((1 << (32 - bits)) - 2 - index);
         }
 

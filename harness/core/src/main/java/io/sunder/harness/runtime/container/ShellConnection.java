@@ -2,7 +2,7 @@ package io.sunder.harness.runtime.container;
 
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.ConnectionTable;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.Deadline;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Collection;
@@ -83,7 +83,7 @@ public final class ShellContainer extends RunContainer {
     }
 
     /** Returns whether the container has ended, or the connection that keeps it alive. */
-    boolean isGone() {
+    public boolean isGone() {
         return shell.isClosed();
     }
 
@@ -93,7 +93,7 @@ public final class ShellContainer extends RunContainer {
     }
 
     /** Returns the established connections in the container's network. */
-    Collection<TcpConnection> connections() {
+    public Collection<TcpConnection> connections() {
         return ConnectionTable.parseKernel(sockets(), ByteOrder.nativeOrder()).values();
     }
 

@@ -2,8 +2,8 @@ package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.LoopbackAddresses;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.files.ClusterProgress;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

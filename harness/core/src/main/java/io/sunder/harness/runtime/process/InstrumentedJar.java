@@ -1,8 +1,8 @@
 package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.broker.JvmTarget;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.cluster.NodeDisk;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

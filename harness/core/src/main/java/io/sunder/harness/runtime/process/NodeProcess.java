@@ -10,7 +10,7 @@ import io.sunder.harness.cluster.DataChange;
 import io.sunder.harness.cluster.Deadline;
 import io.sunder.harness.cluster.NodeClock;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
 import java.net.InetSocketAddress;

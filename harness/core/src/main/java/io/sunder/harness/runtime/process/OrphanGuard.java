@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -30,7 +30,7 @@ public final class OrphanGuard implements AutoCloseable {
                     + "=$1\"" + " | while read -r found _; do kill -KILL \"$found\"; done";
 
     /** Executes the command that follows it in a new session, with the same pid. Empty if no program can do that. */
-    static final List<String> NEW_SESSION = newSession();
+    public static final List<String> NEW_SESSION = newSession();
 
     private static final long SWEEP_TIMEOUT_SECONDS = 5;
 
@@ -77,7 +77,7 @@ public final class OrphanGuard implements AutoCloseable {
         return Stream.of(NEW_SESSION, marking, command).flatMap(List::stream).toList();
     }
 
-    String assignment() {
+    public String assignment() {
         return MARK + "=" + mark;
     }
 

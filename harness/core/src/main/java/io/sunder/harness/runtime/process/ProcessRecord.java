@@ -1,8 +1,8 @@
 package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.cluster.Deadline;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.io.files.AtomicFile;
-import io.sunder.harness.io.files.ClusterException;
 import io.sunder.harness.io.files.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.sunder.harness.runtime.process;
 
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.files.ClusterException;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;

@@ -6,7 +6,7 @@ import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.CommandOutput;
 import io.sunder.harness.cluster.NodeFiles;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

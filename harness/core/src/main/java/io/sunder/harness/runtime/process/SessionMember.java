@@ -1,7 +1,7 @@
 package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.cluster.CommandOutput;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A process of a {@link ProcessSession} that has not exited. */
-record SessionMember(long pid, long group, boolean suspended) {
+/** A process of a {@code ProcessSession} that has not exited. */
+public record SessionMember(long pid, long group, boolean suspended) {
     /** Whether this system describes its processes as Linux does. Otherwise, {@code ps} lists them. */
     static final boolean HAS_PROC = Files.isReadable(Path.of("/proc/self/stat"));
 
@@ -31,7 +31,7 @@ record SessionMember(long pid, long group, boolean suspended) {
      * @param mark the {@code NAME=VALUE} that its leader was started with
      * @throws ClusterException if processes cannot be listed
      */
-    static List<SessionMember> of(long leader, String mark) {
+    public static List<SessionMember> of(long leader, String mark) {
         if (HAS_PROC) {
             return ProcessHandle.allProcesses()
                     .flatMap(process -> read(process.pid(), leader).stream())

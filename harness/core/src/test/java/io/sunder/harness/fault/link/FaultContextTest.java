@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.extension.kafka.admin.ReassignFault;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.FakeAdministrator;
@@ -19,7 +20,6 @@ import io.sunder.harness.fault.FaultFixture;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.fault.admin.ReassignFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.PauseFault;
 import io.sunder.harness.link.LinkEndpoint;

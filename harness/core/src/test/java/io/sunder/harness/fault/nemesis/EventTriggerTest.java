@@ -3,11 +3,11 @@ package io.sunder.harness.fault.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.FakeRoles;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.link.trace.EventFeed;
 import io.sunder.histories.history.InstanceNames;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.node.KillFault;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.sunder.harness.io.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.io.console.ClusterProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import eu.maveniverse.maven.mima.context.ContextOverrides;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.io.console.ClusterProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

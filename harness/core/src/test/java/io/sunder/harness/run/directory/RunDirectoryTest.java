@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.error.RunException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

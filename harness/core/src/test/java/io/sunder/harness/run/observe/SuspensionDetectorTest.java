@@ -3,7 +3,7 @@ package io.sunder.harness.run.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.run.observe.SuspensionDetector.Gap;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,8 +11,8 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.workloads.workload.Setting;
-import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ class PrivilegesTest {
                 .flatMap(type -> Stream.of(type.getRecordComponents()))
                 .filter(field -> field.getGenericType().getTypeName().matches(".*\\.(String|Path)\\b.*"))
                 .map(RecordComponent::getName);
-        Stream<String> settings = Workload.all().stream()
+        Stream<String> settings = WorkloadParser.ALL.stream()
                 .flatMap(workload -> workload.settings().stream())
                 .filter(setting -> setting.defaultValue() instanceof String || setting.defaultValue() instanceof Map)
                 .map(Setting::key);

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.io.yaml.ScenarioException;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.directory.RunException;
 import io.sunder.harness.run.observe.InternalTopics;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;

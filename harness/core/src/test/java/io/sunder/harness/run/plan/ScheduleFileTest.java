@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.extension.kafka.admin.ConfigFault;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
-import io.sunder.harness.fault.admin.ConfigFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.PauseFault;
-import io.sunder.harness.io.yaml.ScenarioException;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;

@@ -7,7 +7,7 @@ import io.sunder.harness.run.recovery.RecoveryProgress.PartitionSample;
 import io.sunder.harness.run.recovery.RecoveryProgress.Sample;
 import io.sunder.histories.history.event.RecoveryReport;
 import io.sunder.histories.history.event.RecoveryReport.NodeStatus;
-import io.sunder.workloads.client.Clock;
+import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

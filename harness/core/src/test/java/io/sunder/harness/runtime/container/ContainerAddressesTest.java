@@ -10,7 +10,7 @@ import io.sunder.harness.broker.Topology;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ConnectionTable.TcpConnection;
 import io.sunder.harness.cluster.MeshCheck;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkEndpoint;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkIds;

@@ -13,7 +13,7 @@ import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Node.Role;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.RunningCluster;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
 import io.sunder.harness.link.LinkIds;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.harness.broker.JvmTarget;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine.EngineKind;
 import io.sunder.harness.runtime.container.FakeDaemon.Reply;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.NodeJar;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

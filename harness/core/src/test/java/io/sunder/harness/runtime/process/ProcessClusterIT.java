@@ -13,7 +13,7 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.RunningCluster;
-import io.sunder.harness.io.files.ClusterException;
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkIds;
 import java.io.IOException;

@@ -1,0 +1,288 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.broker.InternalNames;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.summary.CampaignPlan;
+import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.ScenarioFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs every scenario with every seed, and saves the results and summaries in a directory. A campaign on a directory
+ * that already has results runs only the missing cases.
+ *
+ * <pre>{@code
+ * CampaignReport report = new Campaign(List.of("quickstart"), Seeds.parse("1..10"), Path.of("nightly"))
+ *         .jobs(2)
+ *         .run(new ParallelRunner(new OngoingRuns()), (trial, result) -> System.out.println(result.reason()));
+ * }</pre>
+ */
+public final class Campaign {
+    /** The default for {@link #keep}. */
+    public static final int DEFAULT_RUNS_WITH_NODES = 5;
+
+    private final List<String> sources;
+    private final Seeds seeds;
+    private final Path path;
+    private int jobs = 1;
+    private Duration budget = TimeBudget.UNLIMITED;
+    private WorkShard shard = WorkShard.ALL;
+    private Baseline baseline = Baseline.NONE;
+    private Optional<ReferenceBuild> reference = Optional.empty();
+    private boolean fresh;
+    private boolean keepAll;
+    private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
+    private Optional<Path> compareWith = Optional.empty();
+    private List<String> runOptions = List.of();
+    private Consumer<ClusterRuntime> preparation = runtime -> {};
+    private RunConfigurer configurer = (source, text, store) -> new RunSettings(
+            ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
+
+    /** Decides how a scenario is run. The campaign sets only the seed. */
+    @FunctionalInterface
+    public interface RunConfigurer {
+        /**
+         * Returns the settings for the runs of a scenario.
+         *
+         * @param source the scenario's file, or its name in the library
+         * @param text the scenario's YAML
+         * @param store the directory for the runs
+         */
+        RunSettings settings(String source, String text, Path store);
+    }
+
+    /**
+     * Creates a campaign that runs its scenarios as they are written, one at a time, on the default runtime.
+     *
+     * @param sources scenario files, directories of them, or names from the library
+     * @param directory receives results, summaries, and the runs that did not end as expected
+     */
+    public Campaign(List<String> sources, Seeds seeds, Path directory) {
+        this.sources = List.copyOf(sources);
+        this.seeds = seeds;
+        this.path = directory;
+    }
+
+    /** Sets the number of parallel runs, at least 1. */
+    public Campaign jobs(int jobs) {
+        this.jobs = jobs;
+        return this;
+    }
+
+    /** Sets the time after which no new run starts, not even for a comparison with the reference. */
+    public Campaign budget(Duration budget) {
+        this.budget = budget;
+        return this;
+    }
+
+    /** Restricts the campaign to one shard of the cases. A {@link Merge} joins the directories of the shards. */
+    public Campaign shard(WorkShard shard) {
+        this.shard = shard;
+        return this;
+    }
+
+    /** Sets whether the earlier results and runs in the directory are deleted first. */
+    public Campaign fresh(boolean fresh) {
+        this.fresh = fresh;
+        return this;
+    }
+
+    /**
+     * Sets which files of the runs are kept.
+     *
+     * @param all whether to keep everything, including the runs that ended as expected
+     * @param runsWithNodes for how many unexpected runs per scenario and status the nodes' logs and data are kept
+     */
+    public Campaign keep(boolean all, int runsWithNodes) {
+        this.keepAll = all;
+        this.runsWithNodes = runsWithNodes;
+        return this;
+    }
+
+    /** Sets the known findings. They also apply to the results that the directory already has. */
+    public Campaign baseline(Baseline baseline) {
+        this.baseline = baseline;
+        return this;
+    }
+
+    /** Compares the new findings with another build. Those that it has too do not fail the campaign. */
+    public Campaign reference(ReferenceBuild reference) {
+        this.reference = Optional.of(reference);
+        return this;
+    }
+
+    /** Compares the results with those in the directory of an earlier campaign, and continues its trend. */
+    public Campaign compareWith(Path earlier) {
+        this.compareWith = Optional.of(earlier);
+        return this;
+    }
+
+    /**
+     * Changes how scenarios are run.
+     *
+     * @param runOptions the equivalent arguments of {@code sunder run}, for the commands in the summaries
+     */
+    public Campaign configure(RunConfigurer configurer, List<String> runOptions) {
+        this.configurer = configurer;
+        this.runOptions = List.copyOf(runOptions);
+        return this;
+    }
+
+    /** Sets what is done before the first run with each runtime that has to start nodes. */
+    public Campaign prepareWith(Consumer<ClusterRuntime> preparation) {
+        this.preparation = preparation;
+        return this;
+    }
+
+    /**
+     * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
+     *
+     * @throws ScenarioException if any scenario is invalid; nothing has run then
+     * @throws UsageException if the shard has no case, or if the directory is in use or has results of other settings
+     */
+    public CampaignReport run(ParallelRunner runner, ResultListener listener) throws InterruptedException {
+        CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
+        CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
+        CampaignPlan plan = all.withCases(shard.of(all.cases()));
+        if (plan.cases().isEmpty()) {
+            throw new UsageException("shard " + shard + " has no case to run; use fewer shards or more seeds");
+        }
+        Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
+        if (!budget.isZero()) {
+            scenarios.runtimes().forEach(preparation);
+        }
+        try (CampaignDirectory directory = CampaignDirectory.lock(path)) {
+            ResultFile results = directory.results();
+            Optional<String> caveat = fresh ? Optional.empty() : checkReuse(scenarios, plan, results);
+            prepare(directory, all, previous);
+            results.classify(baseline);
+            KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
+            TimeBudget time = new TimeBudget(budget);
+            ComparedJob job = new CampaignComparison(scenarios, plan, shard, baseline, results, listener);
+            Optional<ReferenceBuild.Session> comparison =
+                    reference.map(other -> other.compare(job, results, runner, time, jobs));
+            List<PlannedRun> trials =
+                    plan.cases().stream().map(scenarios::trial).toList();
+            comparison.ifPresent(active -> resumeComparison(trials, results, active));
+            runner.resume(
+                    trials,
+                    jobs,
+                    results,
+                    time,
+                    (trial, result) -> comparison.isPresent()
+                            ? compare(trial, result.against(baseline), keep, results, comparison.get())
+                            : keep.apply(result.against(baseline)),
+                    listener);
+            if (comparison.isPresent()) {
+                comparison.get().finish();
+                comparison.get().save();
+            }
+            directory.runs().unlink();
+            CampaignReport own =
+                    CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
+            CampaignReport report = own.withRemarks(Stream.of(
+                            own.remarks().stream(),
+                            caveat.stream(),
+                            scenarios.targets().flatMap(target -> InternalNames.missingIn(target).stream()))
+                    .flatMap(lines -> lines)
+                    .toList());
+            return directory.summarize(
+                    previous.map(earlier -> earlier.compare(report)).orElse(report));
+        }
+    }
+
+    /** Continues the undecided findings of the cache, and those in the results that the cache lacks. */
+    private static void resumeComparison(
+            List<PlannedRun> trials, ResultFile results, ReferenceBuild.Session comparison) {
+        comparison.resume();
+        for (RunSummary saved : results.latest()) {
+            trials.stream()
+                    .filter(trial -> saved.isUndecided() && trial.key().equals(saved.key()))
+                    .forEach(trial -> comparison.add(CampaignComparison.origin(trial), trial.settings(), saved));
+        }
+    }
+
+    /** A finding is saved first. If the campaign is killed during the comparison, it stays undecided. */
+    private static RunSummary compare(
+            PlannedRun trial, RunSummary result, KeepPolicy keep, ResultFile results, ReferenceBuild.Session comparison)
+            throws InterruptedException {
+        RunSummary saved = results.add(keep.apply(comparison.prepare(result)));
+        comparison.add(CampaignComparison.origin(trial), trial.settings(), saved);
+        comparison.advance(() -> {});
+        return results.latest(List.of(saved.key())).get(0);
+    }
+
+    /**
+     * Decides whether earlier results count although a program under test may have changed unnoticed. They do while an
+     * interrupted campaign is being completed. After a campaign has ended, another call is probably for a new build.
+     *
+     * @return a remark for the summaries if such results are reused
+     * @throws UsageException if the results cannot be reused
+     */
+    private Optional<String> checkReuse(CampaignSources scenarios, CampaignPlan plan, ResultFile file) {
+        List<RunSummary> done =
+                file.latest().stream().filter(RunSummary::hasVerdict).toList();
+        Set<RunKey> planned = plan.cases().stream().map(PlanEntry::key).collect(Collectors.toSet());
+        String programs = done.stream()
+                .filter(result ->
+                        result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))
+                .map(result -> result.key().scenario())
+                .distinct()
+                .flatMap(name -> scenarios.unidentifiedPrograms(name).stream())
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        if (programs.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean interrupted = ShardFile.read(path)
+                .filter(earlier -> !earlier.ownPlan().notRun(done).isEmpty())
+                .isPresent();
+        if (!interrupted || plan.notRun(done).isEmpty()) {
+            throw new UsageException(
+                    path + " has the results of a finished campaign, and Sunder cannot determine whether " + programs
+                            + " has changed since. Start again with --fresh, or choose another directory with --folder");
+        }
+        return Optional.of(
+                "resumed: the results of an earlier call count, assuming that " + programs + " has not changed");
+    }
+
+    private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {
+        SettingsFile settings = new SettingsFile(path);
+        directory.runs().requireOwnership(directory.results().exists() || settings.exists());
+        if (fresh) {
+            directory.results().clear();
+            CampaignTrend.read(path).closed().write(path);
+        }
+        if (!directory.results().exists()) {
+            settings.clear();
+        }
+        directory.register(new ShardFile(shard, all, Optional.empty(), false), ", or start again with --fresh");
+        previous.ifPresent(
+                earlier -> CampaignTrend.read(path).after(earlier.trend()).write(path));
+        // Runs without a result were in progress when an earlier call was killed.
+        directory.runs().removeAllBut(directory.results().latest());
+    }
+}

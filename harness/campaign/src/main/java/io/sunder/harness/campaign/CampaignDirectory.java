@@ -1,0 +1,84 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.campaign.runs.DirectoryLock;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.summary.CampaignHtml;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.harness.run.directory.RunDirectory;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The locked directory of a campaign, hunt or merge, with its results, runs, settings and summaries. */
+public final class CampaignDirectory implements AutoCloseable {
+    private final Path path;
+    private final DirectoryLock lock;
+    private final ResultFile results;
+
+    CampaignDirectory(Path path) {
+        this.path = path;
+        this.lock = DirectoryLock.acquire(path);
+        this.results = new ResultFile(path);
+    }
+
+    /**
+     * Locks a directory for a campaign or hunt, and creates it if it does not exist.
+     *
+     * @throws UsageException if it is in use, or was written by a merge
+     */
+    public static CampaignDirectory lock(Path path) {
+        if (Merge.isMerged(path)) {
+            throw new UsageException(path + " was written by 'sunder merge'; choose another directory with --folder");
+        }
+        return new CampaignDirectory(path);
+    }
+
+    public ResultFile results() {
+        return results;
+    }
+
+    public RunStore runs() {
+        return new RunStore(path);
+    }
+
+    /**
+     * Records the settings and the shard of the work that starts or resumes here.
+     *
+     * @param advice appended to the message of the exception
+     * @throws UsageException if the directory has results of other settings or of another shard
+     */
+    public void register(ShardFile work, String advice) {
+        SettingsFile settings = new SettingsFile(path);
+        Optional<String> conflict = settings.conflict(work.plan().settings())
+                .filter(difference -> results.exists())
+                .or(() -> settings.missingFor(results.latest()))
+                .or(() -> ShardFile.read(path)
+                        .filter(earlier -> results.exists() && !earlier.shard().equals(work.shard()))
+                        .map(earlier -> "they belong to shard " + earlier.shard() + ", not " + work.shard()));
+        if (conflict.isPresent()) {
+            throw new UsageException(path + " has results of other settings: " + conflict.get()
+                    + ". Choose another directory with --folder" + advice);
+        }
+        settings.add(work.plan().settings());
+        work.write(path);
+    }
+
+    /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
+    public CampaignReport summarize(CampaignReport report) {
+        CampaignTrend trend = CampaignTrend.read(path).with(results.latest(), report.at());
+        RunDirectory.write(path.resolve("outcome.txt"), YamlValue.keyword(report.outcome()) + "\n");
+        RunDirectory.write(path.resolve("junit.xml"), JUnitXml.of(report));
+        RunDirectory.write(path.resolve(CampaignHtml.FILE), CampaignHtml.of(report, trend));
+        trend.write(path);
+        return report;
+    }
+
+    @Override
+    public void close() {
+        lock.close();
+    }
+}

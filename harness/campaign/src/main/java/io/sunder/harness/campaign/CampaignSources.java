@@ -1,0 +1,169 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.campaign.Campaign.RunConfigurer;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.TestedBuild;
+import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The scenarios of a campaign, found in files, directories and the library. */
+final class CampaignSources {
+    private final RunConfigurer configurer;
+    private final Path store;
+    private final Optional<ReferenceBuild> reference;
+    private final Map<String, Source> byName = new LinkedHashMap<>();
+    private final List<ScenarioException> problems = new ArrayList<>();
+
+    private record Source(String location, String text, RunSettings settings) {}
+
+    /**
+     * Reads and validates all scenarios.
+     *
+     * @throws ScenarioException if any is missing, is invalid or has a duplicate name; the message lists all of them
+     */
+    CampaignSources(List<String> sources, RunConfigurer configurer, Path store, Optional<ReferenceBuild> reference) {
+        this.reference = reference;
+        this.configurer = configurer;
+        this.store = store;
+        sources.forEach(source -> collectProblem(() -> add(source)));
+        if (problems.size() == 1) {
+            throw problems.get(0);
+        }
+        if (!problems.isEmpty()) {
+            String lines = problems.stream()
+                    .map(problem -> "\n  " + problem.getMessage())
+                    .collect(Collectors.joining());
+            throw new ScenarioException("campaign", problems.size() + " scenarios cannot be used:" + lines);
+        }
+    }
+
+    /** Returns every scenario with every seed, ordered by seed, so that a short budget reaches all scenarios. */
+    List<PlanEntry> cases(Seeds seeds) {
+        List<PlanEntry> cases = new ArrayList<>();
+        for (long seed : seeds.values()) {
+            byName.forEach((name, source) -> cases.add(new PlanEntry(name, seed, source.location)));
+        }
+        return cases;
+    }
+
+    /** Returns the {@linkplain SettingsFile#describe description of the settings} by scenario name. */
+    Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        byName.forEach((name, source) -> settings.put(
+                name,
+                SettingsFile.describe(
+                                source.settings.scenario(),
+                                source.settings.runtime(),
+                                source.settings.images(),
+                                source.text)
+                        + reference.map(other -> ", " + other.describe()).orElse("")));
+        return settings;
+    }
+
+    /** Returns the programs of a scenario that can change without a change of its {@link #settings}. */
+    List<String> unidentifiedPrograms(String scenario) {
+        RunSettings settings = Objects.requireNonNull(byName.get(scenario)).settings;
+        List<String> programs =
+                new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
+        boolean isRelease = Target.parse(settings.scenario().target()) instanceof ApacheKafka.Release
+                && settings.images().kafka().isEmpty();
+        if (settings.runtime().mayUseImages() && !isRelease) {
+            programs.add("the nodes' image");
+        }
+        return programs;
+    }
+
+    /** Returns the runtimes that have to start nodes. */
+    Stream<ClusterRuntime> runtimes() {
+        return byName.values().stream()
+                .map(Source::settings)
+                .filter(settings -> settings.scenario().startsNodes())
+                .map(RunSettings::runtime)
+                .distinct();
+    }
+
+    Stream<Target> targets() {
+        return byName.values().stream()
+                .map(source -> Target.parse(source.settings.scenario().target()))
+                .distinct();
+    }
+
+    PlannedRun trial(PlanEntry planned) {
+        RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario())).settings;
+        Scenario seeded = settings.scenario().withSeed(planned.seed());
+        String text = "# as run by: sunder campaign\n" + settings.text();
+        return new PlannedRun(planned.key(), settings.withScenario(seeded, text));
+    }
+
+    private void collectProblem(Runnable step) {
+        try {
+            step.run();
+        } catch (ScenarioException e) {
+            problems.add(e);
+        }
+    }
+
+    private void add(String source) {
+        Path path = Path.of(source);
+        Optional<String> libraryText = ScenarioLibrary.text(source);
+        if (Files.isRegularFile(path)) {
+            put(source, ScenarioFile.text(path));
+        } else if (libraryText.isPresent()) {
+            put(source, libraryText.get());
+        } else if (Files.isDirectory(path)) {
+            files(source, path).forEach(file -> collectProblem(() -> put(file.toString(), ScenarioFile.text(file))));
+        } else {
+            throw new ScenarioException(
+                    source,
+                    "no such file or directory, and no scenario of that name in the library; "
+                            + ScenarioLibrary.advice(source));
+        }
+    }
+
+    private void put(String location, String text) {
+        RunSettings settings = configurer.settings(location, text, store);
+        settings.requireKnownProperties();
+        reference.ifPresent(other -> other.requireOtherThan(settings));
+        if (settings.runtime().runsInWorker() || settings.scenario().instances() > 0) {
+            Validation.require(settings);
+        }
+        String name = settings.scenario().name();
+        if (byName.putIfAbsent(name, new Source(location, text, settings)) != null) {
+            throw new ScenarioException(location, "a second scenario with the name '" + name + "'");
+        }
+    }
+
+    private static List<Path> files(String source, Path directory) {
+        try (Stream<Path> list = Files.list(directory)) {
+            List<Path> files = list.filter(file -> file.getFileName().toString().matches(".*\\.ya?ml"))
+                    .sorted()
+                    .toList();
+            if (files.isEmpty()) {
+                throw new ScenarioException(source, "no scenario file (*.yaml) in this directory");
+            }
+            return files;
+        } catch (IOException e) {
+            throw new ScenarioException(source, "the directory cannot be read: " + IoReason.of(e));
+        }
+    }
+}

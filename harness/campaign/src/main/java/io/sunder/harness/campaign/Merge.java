@@ -1,0 +1,196 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JsonFile;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.campaign.summary.CampaignPlan;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.histories.history.IoReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. Cases of an
+ * unfinished or missing shard count as not run, so that a failed machine never makes a campaign pass.
+ */
+public final class Merge {
+    private static final String MARKER = "merged.json";
+
+    private final List<Shard> shards;
+    private final ShardFile first;
+
+    private record Shard(Path path, ShardFile file, List<RunSummary> results) {
+        static Shard read(Path path) {
+            String problem = Files.isDirectory(path)
+                    ? " is not the directory of a campaign or hunt: it has no " + ShardFile.NAME
+                    : " is not a directory";
+            ShardFile file = ShardFile.read(path).orElseThrow(() -> new UsageException(path + problem));
+            return new Shard(path, file, new ResultFile(path).latest());
+        }
+
+        boolean isFinished() {
+            if (file.hunted().isPresent()) {
+                return !results.isEmpty() && file.ended();
+            }
+            return file.ownPlan().notRun(results).isEmpty();
+        }
+    }
+
+    /** Merges the files that only hunts have, after their results and runs were merged. */
+    @FunctionalInterface
+    public interface HuntReporter {
+        /** Returns the report of the merged hunt. */
+        CampaignReport report(Merge merge) throws IOException;
+    }
+
+    /**
+     * Reads at least one directory.
+     *
+     * @throws UsageException if the directories are not different shards of the same work
+     */
+    public Merge(List<Path> directories) {
+        shards = directories.stream()
+                .map(Shard::read)
+                .sorted(Comparator.comparingInt(shard -> shard.file.shard().number()))
+                .toList();
+        first = shards.get(0).file;
+        for (int i = 1; i < shards.size(); i++) {
+            Optional<String> mismatch = mismatch(shards.get(i - 1).file, shards.get(i).file);
+            if (mismatch.isPresent()) {
+                throw new UsageException(
+                        shards.get(i - 1).path + " and " + shards.get(i).path + " cannot be merged: " + mismatch.get());
+            }
+        }
+    }
+
+    private static Optional<String> mismatch(ShardFile one, ShardFile other) {
+        Map<String, String> settings = one.plan().settings();
+        Map<String, String> otherSettings = other.plan().settings();
+        if (one.shard().count() != other.shard().count() || one.shard().equals(other.shard())) {
+            return Optional.of("they are the shards " + one.shard() + " and " + other.shard());
+        }
+        if (!settings.keySet().equals(otherSettings.keySet())) {
+            return Optional.of("they ran " + settings.keySet() + " and " + otherSettings.keySet());
+        }
+        if (!one.plan().seeds().equals(other.plan().seeds())) {
+            return Optional.of("they have the seeds " + one.plan().seeds() + " and "
+                    + other.plan().seeds());
+        }
+        return SettingsFile.conflict(settings, otherSettings);
+    }
+
+    /** Returns whether a merge wrote this directory. */
+    public static boolean isMerged(Path directory) {
+        return Files.exists(directory.resolve(MARKER));
+    }
+
+    /** Returns the plan of all shards together. */
+    public CampaignPlan plan() {
+        return first.plan();
+    }
+
+    /** Returns the target, if the work is a hunt. */
+    public Optional<String> hunted() {
+        return first.hunted();
+    }
+
+    /** Returns the shards that are missing or have cases left. A hunt's shard must have a result and have ended. */
+    public List<WorkShard> unfinished() {
+        int count = first.shard().count();
+        Set<WorkShard> finished = shards.stream()
+                .filter(Shard::isFinished)
+                .map(shard -> shard.file.shard())
+                .collect(Collectors.toSet());
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> new WorkShard(number, count))
+                .filter(shard -> !finished.contains(shard))
+                .toList();
+    }
+
+    /**
+     * Writes the results, runs, settings and summaries to a directory, replacing those of an earlier merge.
+     *
+     * @param compareWith the directory of an earlier campaign to compare with, which may be the same directory
+     * @param baseline the known findings; those that the shards used do not count
+     * @param hunts called only if the work is a hunt
+     * @throws UsageException if the directory is in use or has other files
+     */
+    public CampaignReport into(Path path, Optional<Path> compareWith, Baseline baseline, HuntReporter hunts) {
+        try (CampaignDirectory directory = new CampaignDirectory(path)) {
+            Optional<EarlierCampaign> previous =
+                    compareWith.map(earlier -> EarlierCampaign.read(earlier, plan(), baseline));
+            copyInto(path, directory, baseline);
+            previous.map(earlier -> earlier.trend().closed())
+                    .orElse(CampaignTrend.EMPTY)
+                    .write(path);
+            CampaignReport all = hunted().isPresent()
+                    ? hunts.report(this)
+                    : CampaignReport.of(plan(), directory.results(), directory.runs());
+            boolean failedElsewhere = directory.results().latest().stream()
+                    .anyMatch(result -> result.category() == Category.FAILED
+                            && hunted().isEmpty()
+                            && !all.results().contains(result));
+            CampaignReport report = all.withBaseline(baseline)
+                    .withShortfalls(
+                            failedElsewhere ? List.of("a shard has a failed case that is not in the plan") : List.of())
+                    .withRemarks(Stream.concat(Stream.of(describe()), all.remarks().stream())
+                            .toList());
+            return directory.summarize(
+                    previous.map(earlier -> earlier.compare(report)).orElse(report));
+        } catch (IOException e) {
+            throw new RunException("the shards cannot be merged into " + path + ": " + IoReason.of(e), e);
+        }
+    }
+
+    private String describe() {
+        String merged = "merged from " + shards.size() + " of " + first.shard().count() + " shards";
+        String missing = unfinished().stream().map(WorkShard::toString).collect(Collectors.joining(", "));
+        return missing.isEmpty()
+                ? merged
+                : merged + "; missing or unfinished: " + missing + ". Run them, then merge again";
+    }
+
+    private void copyInto(Path path, CampaignDirectory directory, Baseline baseline) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            if (!isMerged(path) && files.anyMatch(file -> !file.endsWith("lock"))) {
+                throw new UsageException(
+                        path + " has files that no merge wrote; choose another directory with --folder");
+            }
+        }
+        JsonFile.write(
+                path.resolve(MARKER),
+                shards.stream().map(shard -> shard.path.toString()).toList());
+        RunStore runs = directory.runs();
+        runs.removeAllBut(List.of());
+        List<RunSummary> all = new ArrayList<>();
+        for (Shard shard : shards) {
+            for (RunSummary result : shard.results) {
+                all.add(new RunStore(shard.path).copy(result.against(baseline), runs));
+            }
+        }
+        // Earlier calls may have left a case in two shards. The last result counts, so failures go last.
+        all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
+                .thenComparing(result -> result.category() == Category.FAILED));
+        runs.unlink();
+        directory.results().write(all);
+        SettingsFile settings = new SettingsFile(path);
+        settings.clear();
+        settings.add(plan().settings());
+    }
+}

@@ -1,0 +1,29 @@
+package io.sunder.harness.campaign.runs;
+
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+
+/**
+ * One run of a scenario that is still to be executed.
+ *
+ * @param key the key of its result
+ * @param settings the scenario, and where and how to run it
+ */
+public record PlannedRun(RunKey key, RunSettings settings) {
+    /** Returns a trial whose key is the name and seed of its scenario. */
+    public static PlannedRun of(RunSettings settings) {
+        return new PlannedRun(
+                new RunKey(settings.scenario().name(), settings.scenario().seed()), settings);
+    }
+
+    /** Returns this trial with another amount of work after its verdict, if it is simulated. */
+    public PlannedRun withFollowUp(FollowUp followUp) {
+        return new PlannedRun(key, settings.withSimulation(settings.simulation().withFollowUp(followUp)));
+    }
+
+    /** Returns the verdict that the scenario expects. */
+    public Status expected() {
+        return Status.of(settings.scenario().expect());
+    }
+}

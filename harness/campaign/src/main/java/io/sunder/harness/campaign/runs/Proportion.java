@@ -1,0 +1,101 @@
+package io.sunder.harness.campaign.runs;
+
+import java.util.Locale;
+
+/**
+ * The number of hits in independent trials.
+ *
+ * @param hits from 0 to {@code trials}
+ */
+public record Proportion(int hits, int trials) {
+    /** The 97.5 % quantile of the standard normal distribution. */
+    private static final double Z = 1.959963984540054;
+
+    /** Tables as likely as the observed one also count, despite rounding errors. */
+    private static final double TOLERANCE = 1 + 1e-7;
+
+    public Proportion {
+        if (hits < 0 || hits > trials) {
+            throw new IllegalArgumentException(hits + " of " + trials);
+        }
+    }
+
+    /** A 95 % confidence interval of the true rate. Both bounds are in [0, 1]. */
+    public record Interval(double low, double high) {}
+
+    /** Returns Wilson's score interval (E. B. Wilson, 1927), which is accurate for few trials, or [0, 1] for none. */
+    public Interval interval() {
+        if (trials == 0) {
+            return new Interval(0, 1);
+        }
+        double rate = (double) hits / trials;
+        double square = Z * Z;
+        double middle = rate + square / (2 * trials);
+        double halfWidth = Z * Math.sqrt(rate * (1 - rate) / trials + square / (4.0 * trials * trials));
+        double all = 1 + square / trials;
+        double low = hits == 0 ? 0 : (middle - halfWidth) / all;
+        double high = hits == trials ? 1 : (middle + halfWidth) / all;
+        return new Interval(low, high);
+    }
+
+    /** Returns a text such as {@code 2 of 10 (20 %, 95 % interval 6-51 %)}. */
+    @Override
+    public String toString() {
+        if (trials == 0) {
+            return "no conclusive run";
+        }
+        Interval interval = interval();
+        return String.format(
+                Locale.ROOT,
+                "%d of %d (%.0f %%, 95 %% interval %.0f-%.0f %%)",
+                hits,
+                trials,
+                100.0 * hits / trials,
+                100 * interval.low(),
+                100 * interval.high());
+    }
+
+    /**
+     * Returns the two-sided p-value of Fisher's exact test (R. A. Fisher, 1922): the probability of a difference at
+     * least this large if the true rates are equal.
+     */
+    public double pDifferent(Proportion other) {
+        int all = hits + other.hits();
+        double observed = likelihood(hits, trials, all, other.trials());
+        double sum = 0;
+        for (int k = Math.max(0, all - other.trials()); k <= Math.min(all, trials); k++) {
+            double probability = likelihood(k, trials, all, other.trials());
+            if (probability <= observed * TOLERANCE) {
+                sum += probability;
+            }
+        }
+        return Math.min(1, sum);
+    }
+
+    /**
+     * Returns the one-sided p-value of Fisher's exact test: the probability of at most this many hits if the true rate
+     * is no lower than that of the other proportion.
+     */
+    public double pLower(Proportion other) {
+        int all = hits + other.hits();
+        double sum = 0;
+        for (int k = Math.max(0, all - other.trials()); k <= hits; k++) {
+            sum += likelihood(k, trials, all, other.trials());
+        }
+        return Math.min(1, sum);
+    }
+
+    /** Returns the hypergeometric probability that k of all hits are among the first {@code trials}. */
+    private static double likelihood(int k, int trials, int hits, int otherTrials) {
+        return Math.exp(
+                logChoose(trials, k) + logChoose(otherTrials, hits - k) - logChoose(trials + otherTrials, hits));
+    }
+
+    private static double logChoose(int n, int k) {
+        double sum = 0;
+        for (int i = 1; i <= k; i++) {
+            sum += Math.log(n - k + i) - Math.log(i);
+        }
+        return sum;
+    }
+}

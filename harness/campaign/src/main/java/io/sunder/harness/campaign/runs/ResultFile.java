@@ -1,0 +1,200 @@
+package io.sunder.harness.campaign.runs;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.RunSummary.Liveness;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.ProvenanceJson;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.commons.lang3.ArrayUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The file {@code results.jsonl}: one JSON object per line, appended as each trial ends, so that interrupted work can
+ * be resumed. An incomplete last line is ignored, and its trial is run again. Thread-safe. All methods throw
+ * {@link RunException} if the file cannot be read or written, or if a complete line is not a result.
+ */
+public final class ResultFile {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Path file;
+
+    /** Creates an accessor for the result file in a directory. Neither has to exist. */
+    public ResultFile(Path directory) {
+        this.file = directory.resolve("results.jsonl");
+    }
+
+    /** Returns whether the file exists, with or without results. */
+    public boolean exists() {
+        return RunException.wrapIo("the results cannot be read", () -> StateFile.exists(file));
+    }
+
+    /** Appends a result, and returns it. */
+    public synchronized RunSummary add(RunSummary result) {
+        return RunException.wrapIo(file + " cannot be written", () -> {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            int length = completeLines().length;
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                channel.truncate(length);
+            }
+            Files.writeString(file, line(result), StandardOpenOption.APPEND);
+            return result;
+        });
+    }
+
+    /** Replaces all results. */
+    public synchronized void write(List<RunSummary> results) {
+        RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
+    }
+
+    /** Changes the latest result of a trial, and returns it. */
+    public synchronized RunSummary update(RunKey key, UnaryOperator<RunSummary> change) {
+        RunSummary saved = Objects.requireNonNull(latestByKey().get(key), key::toString);
+        RunSummary changed = change.apply(saved);
+        return changed.equals(saved) ? saved : add(changed);
+    }
+
+    /** Removes the results of a trial. */
+    public synchronized void remove(RunKey key) {
+        write(read().stream().filter(result -> !result.key().equals(key)).toList());
+    }
+
+    /** Applies a baseline to all results. The file is written only if a ticket changes. */
+    public synchronized void classify(Baseline baseline) {
+        List<RunSummary> saved = read();
+        List<RunSummary> classified =
+                saved.stream().map(result -> result.against(baseline)).toList();
+        if (!classified.equals(saved)) {
+            write(classified);
+        }
+    }
+
+    /** Deletes the file. */
+    public synchronized void clear() {
+        RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file));
+    }
+
+    /** Returns all results in the order in which they were added. */
+    public synchronized List<RunSummary> read() {
+        List<RunSummary> results = new ArrayList<>();
+        new String(completeLines(), StandardCharsets.UTF_8)
+                .lines()
+                .forEach(line -> results.add(parse(line, results.size() + 1)));
+        return results;
+    }
+
+    /** Returns the latest result of each key. */
+    public List<RunSummary> latest() {
+        return List.copyOf(latestByKey().values());
+    }
+
+    /** Returns the latest result of each of these keys that has one, in the order of the keys. */
+    public List<RunSummary> latest(List<RunKey> keys) {
+        return keys.stream().map(latestByKey()::get).filter(Objects::nonNull).toList();
+    }
+
+    private Map<RunKey, RunSummary> latestByKey() {
+        Map<RunKey, RunSummary> byKey = new LinkedHashMap<>();
+        read().forEach(result -> byKey.put(result.key(), result));
+        return byKey;
+    }
+
+    /** Returns bytes, because an incomplete line may end in the middle of a character. */
+    private byte[] completeLines() {
+        byte[] bytes =
+                exists() ? RunException.wrapIo(file + " cannot be read", () -> Files.readAllBytes(file)) : new byte[0];
+        return Arrays.copyOf(bytes, ArrayUtils.lastIndexOf(bytes, (byte) '\n') + 1);
+    }
+
+    private RunSummary parse(String line, int number) {
+        try {
+            return fromJson(JSON.readTree(line));
+        } catch (StreamReadException e) {
+            // Jackson's message may refer to a position in an unnamed source.
+            throw corrupt(number, "not JSON", e);
+        } catch (JacksonException e) {
+            throw corrupt(number, e.getOriginalMessage(), e);
+        } catch (IllegalArgumentException | MalformedEventException e) {
+            throw corrupt(number, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the result in one line of the file. Throws an unchecked exception if it is malformed. */
+    public static RunSummary fromJson(JsonNode node) {
+        Map<String, Long> violations = new LinkedHashMap<>();
+        node.path("violations").forEachEntry((anomaly, count) -> violations.put(anomaly, count.asLong()));
+        Status status = Status.of(node.path("status").asString(""));
+        if (status == Status.VALID && !violations.isEmpty()) {
+            throw new IllegalArgumentException("it is valid, but has violations");
+        }
+        return new RunSummary(
+                new RunKey(
+                        node.required("scenario").asString(),
+                        node.required("seed").asLong()),
+                status,
+                Status.of(node.required("expected").asString()),
+                violations,
+                new Liveness(
+                        node.path("unavailable-ms").asLong(0),
+                        node.path("recovered").asBoolean(true),
+                        node.path("exercised").asBoolean(true)),
+                node.path("message").asString(""),
+                node.path("seconds").asDouble(0),
+                node.path("folder").asString(""),
+                node.path("details").valueStream().map(JsonNode::asString).toList(),
+                ProvenanceJson.read(node),
+                RunFindings.read(node));
+    }
+
+    private RunException corrupt(int line, String reason, RuntimeException cause) {
+        return new RunException(
+                file + ", line " + line + ", is not a trial result (" + reason
+                        + "); remove the line to run its trial again",
+                cause);
+    }
+
+    private static String line(RunSummary result) {
+        return toJson(result) + "\n";
+    }
+
+    /** Returns the object that {@link #fromJson} reads. */
+    public static ObjectNode toJson(RunSummary result) {
+        ObjectNode node = JSON.createObjectNode()
+                .put("scenario", result.key().scenario())
+                .put("seed", result.key().seed())
+                .put("status", result.status().json())
+                .put("expected", result.expected().json());
+        result.violations().forEach(node.putObject("violations")::put);
+        if (!result.liveness().equals(Liveness.OK)) {
+            node.put("unavailable-ms", result.liveness().unavailableMs())
+                    .put("recovered", result.liveness().recovered())
+                    .put("exercised", result.liveness().tested());
+        }
+        result.findings().write(node);
+        result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
+        node.put("message", result.message())
+                .put("seconds", Math.round(result.seconds() * 10) / 10.0)
+                .put("folder", result.runPath());
+        result.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
+        return node;
+    }
+}

@@ -1,0 +1,223 @@
+package io.sunder.harness.campaign.runs;
+
+import io.sunder.harness.diagnosis.Fact;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.GuaranteesJson;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The violations of a trial, and what decides whether they fail it.
+ *
+ * @param groups the violations by signature, with the tickets of the baseline that was applied last
+ * @param undecided the reasons why the verdict would be unknown without the violations
+ * @param expectedAnomalies the anomalies that the scenario expects, if it names any
+ * @param guarantees what happened, and the status of each guarantee
+ * @param compared the results of the comparison with a reference build
+ */
+public record RunFindings(
+        List<ViolationGroup> groups,
+        List<String> undecided,
+        Set<AnomalySelector> expectedAnomalies,
+        Guarantees guarantees,
+        Compared compared) {
+
+    /**
+     * What the comparison with a reference has added to a trial.
+     *
+     * @param attributions the result for each group that was compared; the keys have no ticket
+     * @param seconds the duration of the runs that were made for it
+     * @param steps the number of steps of the trial's simulation; 0 on real nodes
+     */
+    public record Compared(Map<ViolationGroup, FindingAttribution> attributions, double seconds, long steps) {
+
+        /** No comparison. */
+        public static final Compared NONE = new Compared(Map.of(), 0, 0);
+
+        public Compared {
+            attributions = Map.copyOf(attributions);
+        }
+    }
+    /** The findings of a trial without a verdict. */
+    public static final RunFindings NONE = new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE);
+
+    public RunFindings {
+        groups = List.copyOf(groups);
+        undecided = List.copyOf(undecided);
+        expectedAnomalies = AnomalySelector.sorted(expectedAnomalies);
+    }
+
+    /** Creates findings that were not compared with a reference. */
+    public RunFindings(
+            List<ViolationGroup> groups,
+            List<String> undecided,
+            Set<AnomalySelector> expectedAnomalies,
+            Guarantees guarantees) {
+        this(groups, undecided, expectedAnomalies, guarantees, Compared.NONE);
+    }
+
+    /** Returns a copy with another state of the comparison. */
+    public RunFindings withCompared(Compared state) {
+        return new RunFindings(groups, undecided, expectedAnomalies, guarantees, state);
+    }
+
+    /** Returns the result of a group's comparison with a reference, if it had one. */
+    public Optional<FindingAttribution> attribution(ViolationGroup group) {
+        return Optional.ofNullable(compared.attributions.get(group.withTicket(Optional.empty())));
+    }
+
+    /** Returns whether a group was compared with this result. */
+    public boolean is(FindingAttribution.Kind kind, ViolationGroup group) {
+        return attribution(group).filter(found -> found.kind() == kind).isPresent();
+    }
+
+    /**
+     * Returns whether a group matches the baseline, or the reference has it too. A recognized bug that is more frequent
+     * than on the reference is not known, whatever the baseline says.
+     */
+    public boolean isKnown(ViolationGroup group) {
+        boolean mayBeRegression =
+                !group.signature().bugs().isEmpty() && attribution(group).isPresent();
+        return is(FindingAttribution.Kind.PRE_EXISTING, group) || (group.isKnown() && !mayBeRegression);
+    }
+
+    /** Returns the result for each cause that was compared, the worst first. */
+    public List<FindingAttribution> attributions() {
+        return groups.stream()
+                .flatMap(group -> attribution(group).stream())
+                .distinct()
+                .sorted(Comparator.comparing(FindingAttribution::kind))
+                .toList();
+    }
+
+    /** Describes the causes that were compared, the worst first; empty if there is none. */
+    public String describeComparison() {
+        return attributions().stream().map(FindingAttribution::toString).collect(Collectors.joining("; "));
+    }
+
+    /** Returns a copy with other groups. */
+    public RunFindings withGroups(List<ViolationGroup> newGroups) {
+        return new RunFindings(newGroups, undecided, expectedAnomalies, guarantees, compared);
+    }
+
+    /** Returns whether the groups that pass a test contain all violations, given as numbers by anomaly name. */
+    boolean cover(Map<String, Long> violations, Predicate<ViolationGroup> test) {
+        Map<String, Long> counts = groups.stream()
+                .collect(Collectors.toMap(
+                        group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));
+        return !groups.isEmpty()
+                && groups.stream().allMatch(test)
+                && violations.entrySet().stream()
+                        .allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
+    }
+
+    /** Returns whether the scenario expects the anomaly of a group. */
+    public boolean isExpected(ViolationGroup group) {
+        return expectedAnomalies.stream()
+                .anyMatch(expected -> expected.includes(group.signature().anomaly()));
+    }
+
+    /** Reads the fields of a line of {@code results.jsonl}, or throws {@link IllegalArgumentException}. */
+    static RunFindings read(JsonNode result) {
+        return new RunFindings(
+                result.path("findings").valueStream().map(RunFindings::group).toList(),
+                strings(result.path("undecided")).toList(),
+                strings(result.path("expected-anomalies"))
+                        .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
+                        .collect(Collectors.toSet()),
+                GuaranteesJson.read(result),
+                compared(result));
+    }
+
+    private static Compared compared(JsonNode result) {
+        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>();
+        for (JsonNode node : result.path("findings")) {
+            if (node.has("comparison")) {
+                attributions.put(
+                        group(node).withTicket(Optional.empty()),
+                        new FindingAttribution(
+                                FindingAttribution.Kind.of(
+                                        node.required("comparison").asString()),
+                                node.required("cause").asString(),
+                                node.required("evidence").asString()));
+            }
+        }
+        return new Compared(
+                attributions,
+                result.path("comparison-seconds").asDouble(0),
+                result.path("steps").asLong(0));
+    }
+
+    private static ViolationGroup group(JsonNode node) {
+        Set<Fact> facts = strings(node.path("facts"))
+                .map(name ->
+                        Fact.named(name).orElseThrow(() -> new IllegalArgumentException("unknown fact '" + name + "'")))
+                .collect(Collectors.toSet());
+        Map<String, Long> counts = new HashMap<>();
+        node.required("partitions").forEachEntry((name, count) -> counts.put(name, count.asLong()));
+        return new ViolationGroup(
+                new Signature(
+                        anomaly(node.required("anomaly").asString()),
+                        facts,
+                        node.optional("error").map(JsonNode::asString),
+                        strings(node.path("bugs")).toList(),
+                        node.optional("application").map(JsonNode::asString)),
+                node.path("claimed").asBoolean(false),
+                counts,
+                node.optional("ticket").map(JsonNode::asString));
+    }
+
+    private static AnomalyKind anomaly(String name) {
+        return AnomalyKind.named(name)
+                .orElseThrow(() -> new IllegalArgumentException("unknown anomaly '" + name + "'"));
+    }
+
+    private static Stream<String> strings(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString);
+    }
+
+    /** Adds the fields that {@link #read} reads. */
+    void write(ObjectNode result) {
+        GuaranteesJson.write(guarantees, result);
+        for (ViolationGroup group : groups) {
+            ObjectNode node = result.withArrayProperty("findings")
+                    .addObject()
+                    .put("anomaly", group.signature().anomaly().json());
+            group.signature().facts().stream().map(Fact::json).forEach(node.putArray("facts")::add);
+            group.signature().error().ifPresent(error -> node.put("error", error));
+            group.signature()
+                    .bugs()
+                    .forEach(bug -> node.withArrayProperty("bugs").add(bug));
+            group.signature().application().ifPresent(name -> node.put("application", name));
+            group.counts().forEach(node.putObject("partitions")::put);
+            if (group.claimed()) {
+                node.put("claimed", true);
+            }
+            group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
+            attribution(group)
+                    .ifPresent(found -> node.put("comparison", found.kind().json())
+                            .put("cause", found.cause())
+                            .put("evidence", found.evidence()));
+        }
+        if (!compared.attributions.isEmpty()) {
+            result.put("comparison-seconds", Math.round(compared.seconds * 10) / 10.0)
+                    .put("steps", compared.steps);
+        }
+        undecided.forEach(reason -> result.withArrayProperty("undecided").add(reason));
+        expectedAnomalies.forEach(
+                kind -> result.withArrayProperty("expected-anomalies").add(kind.json()));
+    }
+}

@@ -1,0 +1,79 @@
+package io.sunder.harness.campaign.runs;
+
+import io.sunder.harness.broker.ProgramFiles;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.extension.Extensions;
+import io.sunder.harness.io.files.ModuleClassPath;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.application.Application;
+import io.sunder.workloads.workload.Workload;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The programs on which a result depends: the target, the versions that its nodes switch to, the client,
+ * the application, and Sunder.
+ * Saved results count only while the checksum stays the same.
+ *
+ * @param checksum a checksum of the programs' files, as far as they are known
+ * @param unidentified the programs that can change although the checksum does not, such as a script that starts others
+ */
+public record TestedBuild(String checksum, List<String> unidentified) {
+    private static final String SUNDER = ProgramFiles.checksum(Stream.concat(
+                    ModuleClassPath.of("sunder-campaign").stream(),
+                    Extensions.all().stream().flatMap(one -> ModuleClassPath.of(one).stream()))
+            .distinct()
+            .toList());
+
+    private static final Pattern RELEASED_CLIENT = Pattern.compile("java(:[0-9.]+)?");
+
+    public TestedBuild {
+        unidentified = List.copyOf(unidentified);
+    }
+
+    /** Returns the build that a scenario tests. */
+    public static TestedBuild of(Scenario scenario) {
+        Stream<Target> upgrades = scenario.faultSupport().additionalTargets().stream();
+        TestedBuild cluster = of(
+                Stream.concat(Stream.of(Target.parse(scenario.target())), upgrades)
+                        .toList(),
+                scenario.workload().get(Workload.CLIENT));
+        return scenario.workload().application().map(cluster::with).orElse(cluster);
+    }
+
+    private TestedBuild with(Application application) {
+        List<Path> files = new ArrayList<>(
+                ProgramFiles.namedIn(List.copyOf(application.commands().values()), application.directory()));
+        application.files().stream().filter(Files::isRegularFile).forEach(files::add);
+        return new TestedBuild(
+                Integer.toHexString(
+                        List.of(checksum, ProgramFiles.checksum(files)).hashCode()),
+                Stream.concat(unidentified.stream(), Stream.of("the application"))
+                        .toList());
+    }
+
+    /** Returns the build of a target that is tested with the built-in client. */
+    public static TestedBuild of(Target target) {
+        return of(List.of(target), Workload.CLIENT.defaultValue());
+    }
+
+    private static TestedBuild of(List<Target> targets, String client) {
+        List<String> parts = new ArrayList<>(List.of(SUNDER));
+        List<String> unidentified = new ArrayList<>();
+        for (Target target : targets) {
+            target.build().ifPresent(parts::add);
+            if (!target.isIdentified()) {
+                unidentified.add("the target " + target);
+            }
+        }
+        if (!RELEASED_CLIENT.matcher(client).matches()) {
+            parts.add(ProgramFiles.checksum(ProgramFiles.namedIn(List.of(client))));
+            unidentified.add("the client program");
+        }
+        return new TestedBuild(Integer.toHexString(parts.hashCode()), unidentified);
+    }
+}

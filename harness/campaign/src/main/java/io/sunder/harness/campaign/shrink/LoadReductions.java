@@ -1,0 +1,70 @@
+package io.sunder.harness.campaign.shrink;
+
+import io.sunder.harness.campaign.shrink.Shrinker.Reduction;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.workload.Setting;
+import io.sunder.workloads.workload.TxnWorkload;
+import io.sunder.workloads.workload.Workload;
+import java.util.List;
+
+/** Reductions of the number of clients and operations. */
+final class LoadReductions {
+    private static final int MIN_RATE = 20;
+    private static final int LIMITED_RATE = 200;
+
+    private static final int LIMITED_IN_FLIGHT = 16;
+
+    private LoadReductions() {}
+
+    static List<Reduction> all() {
+        return List.of(
+                workload(Workload.PRODUCERS, 1),
+                new Reduction(Workload.IN_FLIGHT.key(), LoadReductions::inFlight),
+                workload(Workload.CONSUMERS, 0),
+                workload(Workload.END_OFFSET_READERS, 0),
+                workload(TxnWorkload.TRANSACTORS, 1),
+                workload(TxnWorkload.SENDS, 1),
+                new Reduction("rate", LoadReductions::rate));
+    }
+
+    private static List<Scenario> inFlight(Scenario scenario) {
+        if (!scenario.workload().has(Workload.IN_FLIGHT)) {
+            return List.of();
+        }
+        int current = scenario.workload().get(Workload.IN_FLIGHT);
+        return with(Workload.IN_FLIGHT, scenario, current == 0 ? List.of(1, LIMITED_IN_FLIGHT) : between(1, current));
+    }
+
+    private static List<Scenario> rate(Scenario scenario) {
+        int current = scenario.workload().get(Workload.RATE);
+        return with(
+                Workload.RATE, scenario, current == 0 ? List.of(MIN_RATE, LIMITED_RATE) : between(MIN_RATE, current));
+    }
+
+    /** Reduces one numeric setting, if the workload has it. */
+    private static Reduction workload(Setting<Integer> setting, int minimum) {
+        return new Reduction(
+                setting.key(),
+                scenario -> scenario.workload().has(setting)
+                        ? with(
+                                setting,
+                                scenario,
+                                between(minimum, scenario.workload().get(setting)))
+                        : List.of());
+    }
+
+    private static List<Scenario> with(Setting<Integer> setting, Scenario scenario, List<Integer> numbers) {
+        return numbers.stream()
+                .map(number -> scenario.withWorkload(scenario.workload().with(setting, number)))
+                .toList();
+    }
+
+    /** Returns the minimum and the value halfway to it, as far as they are below the current value. */
+    private static List<Integer> between(int minimum, int current) {
+        if (current <= minimum) {
+            return List.of();
+        }
+        int half = (minimum + current) / 2;
+        return half > minimum ? List.of(minimum, half) : List.of(minimum);
+    }
+}

@@ -1,0 +1,129 @@
+package io.sunder.harness.campaign.shrink;
+
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.files.StateFile;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.explain.FindingChoice;
+import io.sunder.histories.explain.Slicer;
+import io.sunder.histories.explain.Slicer.SliceException;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The directory in which {@code sunder shrink} works and leaves its results. All methods throw {@link RunException} if
+ * it cannot be written.
+ */
+public final class ShrinkDirectory {
+    private static final String TASK = "task.txt";
+    private static final String SCENARIO = "scenario.yaml";
+    private static final String SUMMARY = "summary.md";
+    private static final String HISTORY = "history.jsonl";
+    private static final int MAX_NAME_LENGTH = 90;
+
+    private final Path path;
+
+    public ShrinkDirectory(Path path) {
+        this.path = path.toAbsolutePath().normalize();
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the line that identifies the task whose results the directory has. */
+    Optional<String> task() {
+        return RunException.wrapIo(path + " cannot be used", () -> StateFile.text(path.resolve(TASK)))
+                .map(String::strip);
+    }
+
+    /** Returns the file with the smallest scenario so far. */
+    public Path scenario() {
+        return path.resolve(SCENARIO);
+    }
+
+    /** Returns the Markdown file with all decisions. */
+    public Path summary() {
+        return path.resolve(SUMMARY);
+    }
+
+    /**
+     * Prepares the existing directory to start or resume a task.
+     *
+     * @param task one line that identifies the task
+     * @param fresh whether to delete earlier results first
+     * @throws UsageException if the directory has the results of another task
+     */
+    void open(String task, boolean fresh) {
+        Path taskFile = path.resolve(TASK);
+        RunStore runs = new RunStore(path);
+        runs.requireOwnership(Files.exists(taskFile));
+        RunException.wrapIo(path + " cannot be used", () -> {
+            if (fresh) {
+                new ResultFile(path).clear();
+                runs.removeAllBut(List.of());
+                for (String name : List.of(TASK, SCENARIO, SUMMARY, HISTORY)) {
+                    Files.deleteIfExists(path.resolve(name));
+                }
+            }
+            String earlier = task().orElse(task);
+            if (!Files.exists(taskFile) && new ResultFile(path).exists()) {
+                throw new UsageException(path + " has results, but no " + TASK
+                        + "; choose another directory with --folder, or start again with --fresh");
+            }
+            if (!earlier.equals(task)) {
+                throw new UsageException(path + " has the results of another task (" + earlier
+                        + "); choose another directory with --folder, or start again with --fresh");
+            }
+        });
+        RunDirectory.write(taskFile, task + "\n");
+    }
+
+    /** Writes the smallest scenario, with the lines of {@code heading} as leading comments. */
+    void writeScenario(Scenario smallest, String heading) {
+        String comments = heading.lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
+        Seal.ofThisUser().write(scenario(), comments + ScenarioWriter.text(renamed(smallest)));
+    }
+
+    /** Returns the smallest scenario with the name that it has in its file. */
+    static Scenario renamed(Scenario smallest) {
+        String name = smallest.name();
+        return name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH
+                ? smallest
+                : smallest.withName(name + "-shrunk");
+    }
+
+    /**
+     * Writes the part of a run's history that proves an anomaly.
+     *
+     * @param run the directory of a run that shows the anomaly
+     * @return the new file, or the run's complete history if no small part proves the anomaly
+     */
+    public Path writeHistory(Path run, AnomalySelector kind) {
+        return writeSlice(run, kind, path.resolve(HISTORY));
+    }
+
+    /** Like {@link #writeHistory}, but writes to the file {@code slice}, which may be in any directory. */
+    public static Path writeSlice(Path run, AnomalySelector kind, Path slice) {
+        Path complete = RunDirectory.of(run).history();
+        try {
+            Slicer.cut(complete, new FindingChoice.Named(kind, 1), slice);
+            return slice;
+        } catch (SliceException e) {
+            return complete;
+        } catch (IOException e) {
+            throw new RunException(slice + " cannot be written: " + IoReason.of(e), e);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.sunder.harness.campaign.shrink;
+
+import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.io.yaml.DurationText;
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.ScheduleFile;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.workload.TxnWorkload;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of a {@link ShrinkTask}, with its descriptions.
+ *
+ * @param command the shell command that runs the smallest scenario
+ * @param history a history that shows the anomaly; empty if no scenario was written
+ */
+public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command, Optional<Path> history) {
+    private static final int MAX_NAMED_FAULTS = 3;
+
+    /** Returns a few lines that compare the original with the smallest scenario. */
+    public String summary() {
+        String shows = "           shows " + task.anomaly().json() + ": ";
+        Scenario measured =
+                result.decisions().stream().findFirst().map(Decision::candidate).orElseGet(task::original);
+        List<String> lines = new ArrayList<>();
+        lines.add("original   " + describe(task.original()));
+        lines.add(shows
+                + (result.originalRate().trials() == 0
+                        ? "no trial has finished yet"
+                        : task.describe(measured, result.originalRate())
+                                + (result.smallest().isEmpty() ? " so far" : "")));
+        result.smallest().ifPresent(smallest -> {
+            lines.add("shrunk     " + describe(smallest));
+            lines.add(shows + task.describe(smallest, result.rate()));
+            result.describeSettings().forEach(line -> lines.add("           " + line));
+        });
+        result.run().filter(run -> task.run().runtime().replaysExactly()).ifPresent(run -> {
+            SimulationSummary.of(run, true).ifPresent(summary -> lines.addAll(summary.lines()));
+            lines.add("its run    " + run);
+        });
+        result.unfinished().ifPresent(reason -> lines.add("unfinished " + reason));
+        return String.join("\n", lines);
+    }
+
+    /** Returns the size of the smallest scenario and how often it shows the anomaly; empty if there is none yet. */
+    public Optional<String> describeSmallest() {
+        return result.smallest()
+                .map(smallest -> describe(smallest) + "; shown " + task.describe(smallest, result.rate()));
+    }
+
+    /** Returns the summary and a table of all decisions in Markdown. */
+    String markdown() {
+        StringBuilder text = new StringBuilder("""
+                # Shrunk: %s
+
+                ```
+                %s
+
+                %s
+                ```
+
+                From %s.
+
+                | decision | step | shown | seconds | scenario |
+                |---|---|---|---|---|
+                """.formatted(
+                        task.anomaly().json(), summary(), command, task.run().directory()));
+        for (Decision decision : result.decisions()) {
+            String scenario = describe(decision.candidate()).replace("|", "\\|");
+            text.append(format("| %s | %s | %d of %d | %.1f | %s |%n", decision, scenario));
+        }
+        return text.toString();
+    }
+
+    /** Returns a decision as one line for the terminal. */
+    public static String row(Decision decision) {
+        return format("%-8s %-18s shown %2d/%-2d  %6.1f s  %s", decision, describe(decision.candidate()));
+    }
+
+    private static String format(String format, Decision decision, String scenario) {
+        return String.format(
+                Locale.ROOT,
+                format,
+                decision.kept() ? "kept" : "rejected",
+                decision.step(),
+                decision.rate().hits(),
+                decision.rate().trials(),
+                decision.seconds(),
+                scenario);
+    }
+
+    /** Describes the size of a scenario in every dimension that shrinking changes. */
+    private static String describe(Scenario scenario) {
+        WorkloadSettings load = scenario.workload();
+        String transactors = load.has(TxnWorkload.TRANSACTORS)
+                ? load.get(TxnWorkload.TRANSACTORS) + " transactors of " + load.get(TxnWorkload.SENDS) + ", "
+                : "";
+        String clients = load.application().isPresent()
+                ? ""
+                : load.get(Workload.PRODUCERS)
+                        + (load.get(Workload.IN_FLIGHT) == 0 ? "" : "x" + load.get(Workload.IN_FLIGHT)) + " producers, "
+                        + load.get(Workload.CONSUMERS) + "+" + load.get(Workload.END_OFFSET_READERS) + " readers, ";
+        return describe(scenario.faults()) + "; "
+                + DurationText.format(scenario.limits().time()) + "; "
+                + scenario.partitions().size() + (scenario.partitions().size() == 1 ? " partition; " : " partitions; ")
+                + clients + transactors + "rate " + load.get(Workload.RATE) + "; "
+                + new RemovableSettings(scenario).all().size() + " settings";
+    }
+
+    private static String describe(List<FaultSpec> faults) {
+        if (faults.isEmpty() || faults.size() > MAX_NAMED_FAULTS) {
+            return faults.size() + " faults";
+        }
+        return faults.stream()
+                .map(fault -> fault.id() + (fault.lastsToTheEnd() ? "" : " " + DurationText.format(fault.duration())))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the command that runs a scenario with the {@code run} settings of a recorded schedule. */
+    static String command(Path scenario, Map<String, String> settings) {
+        StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellQuote(scenario.toString()));
+        ClusterRuntime runtime = ScheduleFile.runtime(settings);
+        if (!Runtimes.isDefault(runtime)) {
+            command.append(" --runtime ").append(runtime.name());
+        }
+        String engine = settings.getOrDefault("toxiproxy", "auto");
+        if (!engine.equals("auto") && !runtime.runsInWorker()) {
+            command.append(" --toxiproxy ")
+                    .append(HtmlTemplates.shellQuote(engine.replaceFirst("^(program|running) ", "")));
+        }
+        for (String key : List.of("kafka", "target-broker", "toxiproxy-image")) {
+            if (settings.containsKey(key) && runtime.mayUseImages()) {
+                command.append(
+                        " --image " + HtmlTemplates.shellQuote(key.replace("-image", "") + "=" + settings.get(key)));
+            }
+        }
+        return command.toString();
+    }
+}

@@ -1,0 +1,74 @@
+package io.sunder.harness.campaign.shrink;
+
+import io.sunder.harness.campaign.runs.Proportion;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.Provenance.ChangedSetting;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of shrinking.
+ *
+ * @param originalRate how often the original scenario shows the symptom
+ * @param smallest the smallest scenario whose rate is no lower; empty if not even the original was fully measured
+ * @param rate how often the smallest scenario shows the symptom
+ * @param run the directory of a run of the smallest scenario that shows the symptom, if one was kept
+ * @param settings the settings of that run that differ from Kafka's defaults
+ * @param decisions all decisions, in order
+ * @param unfinished the reason why a smaller scenario may exist; empty if shrinking finished
+ */
+public record ShrinkResult(
+        Proportion originalRate,
+        Optional<Scenario> smallest,
+        Proportion rate,
+        Optional<Path> run,
+        List<ChangedSetting> settings,
+        List<Decision> decisions,
+        Optional<String> unfinished) {
+
+    public ShrinkResult {
+        settings = List.copyOf(settings);
+        decisions = List.copyOf(decisions);
+    }
+
+    /**
+     * Returns the result of shrinking {@link #smallest} further, or this result if that did not reproduce the symptom.
+     */
+    public ShrinkResult followedBy(ShrinkResult next) {
+        if (next.smallest.isEmpty() || next.rate.hits() == 0) {
+            return this;
+        }
+        List<Decision> all = new ArrayList<>(decisions);
+        all.addAll(next.decisions);
+        return new ShrinkResult(originalRate, next.smallest, next.rate, next.run, next.settings, all, next.unfinished);
+    }
+
+    /** Returns one line for each remaining setting, under a heading that says who sets it. */
+    public List<String> describeSettings() {
+        List<String> lines = new ArrayList<>();
+        for (boolean inScenario : List.of(true, false)) {
+            List<String> described = settings.stream()
+                    .filter(setting -> setting.inScenario() == inScenario)
+                    .map(setting -> "  " + setting.describe())
+                    .toList();
+            if (!settings.isEmpty()) {
+                lines.add("non-default settings " + (inScenario ? "in the scenario: " : "that Sunder adds: ")
+                        + described.size());
+            }
+            lines.addAll(described);
+        }
+        return lines;
+    }
+
+    /**
+     * The decision about one candidate.
+     *
+     * @param step the name of the step, such as {@code faults} or {@code time limit}
+     * @param rate how many trials of the candidate showed the symptom
+     * @param seconds the total duration of these trials
+     * @param kept whether the candidate replaced the smallest scenario so far
+     */
+    public record Decision(String step, Scenario candidate, Proportion rate, double seconds, boolean kept) {}
+}

@@ -1,0 +1,302 @@
+package io.sunder.harness.campaign.shrink;
+
+import io.sunder.harness.campaign.runs.Proportion;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.ShrinkStoppedException;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.TrialSample;
+import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
+import io.sunder.harness.campaign.shrink.ShrinkStrategy.Evaluation;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.explain.DeltaDebugging;
+import io.sunder.histories.history.Provenance;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
+ * reductions greedily until none succeeds. Last, it returns settings to Kafka's defaults, again by delta debugging. A
+ * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
+ * trials lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
+ * shrinks once.
+ */
+public final class Shrinker {
+    private static final int MAX_PASSES = 3;
+
+    private final CandidateEvaluator evaluator;
+    private final ShrinkStrategy strategy;
+    private final RunStore runs;
+    private final ShrinkListener listener;
+    private final List<Decision> decisions = new ArrayList<>();
+    private final Set<Scenario> rejected = new HashSet<>();
+
+    /** The original and the accepted candidates, the smallest first. */
+    private final Deque<Evaluation> accepted = new ArrayDeque<>();
+
+    /**
+     * One way to make a scenario smaller.
+     *
+     * @param name the reduced quantity, such as {@code time limit}
+     * @param candidates returns smaller scenarios, the smallest first; none if nothing can be removed
+     */
+    record Reduction(String name, Function<Scenario, List<Scenario>> candidates) {}
+
+    /** A series of reductions whose result is then confirmed. */
+    @FunctionalInterface
+    private interface Phase {
+        void run() throws InterruptedException;
+    }
+
+    /**
+     * Creates a shrinker.
+     *
+     * @param symptom what a trial must show; other anomalies are ignored
+     * @param times the number of trials of the original, and the usual maximum per candidate
+     * @param directory receives the result file; runs in its {@link RunStore} are deleted when no longer needed
+     */
+    public Shrinker(
+            Rerun rerun, Symptom symptom, int times, Path directory, TimeBudget budget, ShrinkListener listener) {
+        this(
+                new CandidateEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                evaluator -> new RateStrategy(evaluator, times),
+                directory,
+                listener);
+    }
+
+    private Shrinker(
+            CandidateEvaluator evaluator,
+            Function<CandidateEvaluator, ShrinkStrategy> strategy,
+            Path directory,
+            ShrinkListener listener) {
+        this.evaluator = evaluator;
+        this.strategy = strategy.apply(evaluator);
+        this.runs = new RunStore(directory);
+        this.listener = listener;
+    }
+
+    /**
+     * Creates a shrinker for simulations, whose result is a scenario with a seed that shows the symptom.
+     *
+     * @param seeds the number of seeds per candidate if the symptom is a rare race
+     * @param jobs how many of them run at a time; above 1, {@code rerun} must be thread-safe
+     */
+    public static Shrinker forSimulation(
+            Rerun rerun,
+            Symptom symptom,
+            int seeds,
+            int jobs,
+            Path directory,
+            TimeBudget budget,
+            ShrinkListener listener) {
+        return new Shrinker(
+                new CandidateEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                evaluator -> new SeedStrategy(evaluator, seeds, jobs),
+                directory,
+                listener);
+    }
+
+    /**
+     * Reduces faults, durations, partitions, load and settings. Returns the best result so far if the budget ends or
+     * the rerun is stopped.
+     *
+     * @param concrete the recorded schedule of the original run, which has the injection time of each fault
+     * @throws RunException if the original scenario cannot be run
+     */
+    public ShrinkResult shrink(Scenario original, Scenario concrete) throws InterruptedException {
+        return shrink(original, concrete, List.of());
+    }
+
+    /**
+     * Like {@link #shrink(Scenario, Scenario)}, but first tries to end the run soon after the anomaly, which makes all
+     * later trials cheaper.
+     *
+     * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending
+     */
+    public ShrinkResult shrink(Scenario original, Scenario concrete, List<Duration> anomalyTimes)
+            throws InterruptedException {
+        FaultTimes faultTimes = new FaultTimes(concrete);
+        List<Reduction> reductions = new ArrayList<>();
+        reductions.add(new Reduction("faults", faultTimes::withoutOneFault));
+        reductions.addAll(new TimeReductions(faultTimes).all());
+        reductions.addAll(PartitionReductions.all());
+        reductions.addAll(LoadReductions.all());
+        return minimize(
+                original,
+                () -> {
+                    reduce(new TimeReductions(faultTimes).endAfter(anomalyTimes));
+                    reduceFaults(smallest(), faultTimes);
+                    reduceGreedily(reductions);
+                },
+                this::reduceSettings);
+    }
+
+    /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer trials. */
+    public ShrinkResult shrinkFaults(Scenario original) throws InterruptedException {
+        return minimize(original, () -> reduceFaults(smallest(), new FaultTimes(original)));
+    }
+
+    /** Like {@link #shrink(Scenario, Scenario)}, but only removes topics, partitions and settings. */
+    public ShrinkResult shrinkSetup(Scenario original) throws InterruptedException {
+        return minimize(original, () -> reduceGreedily(PartitionReductions.all()), this::reduceSettings);
+    }
+
+    private ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
+        try {
+            Evaluation measured = strategy.original(original);
+            decide("original", measured, true);
+            if (!measured.good()) {
+                return result(original, Optional.of("the original did not show the anomaly again"));
+            }
+            for (Phase phase : phases) {
+                int confirmed = accepted.size();
+                phase.run();
+                confirm(confirmed);
+            }
+            return result(original, Optional.empty());
+        } catch (ShrinkStoppedException e) {
+            return result(original, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private ShrinkResult result(Scenario original, Optional<String> unfinished) {
+        Proportion originalRate = accepted.isEmpty()
+                ? evaluator.rateSoFar(original)
+                : accepted.getLast().sample().rate();
+        Optional<Evaluation> best = accepted.stream().findFirst();
+        Optional<RunSummary> hit = best.flatMap(smallest -> smallest.sample().lastHit());
+        return new ShrinkResult(
+                originalRate,
+                best.map(Evaluation::scenario),
+                best.map(smallest -> smallest.sample().rate()).orElse(originalRate),
+                hit.map(runs::adopt).flatMap(RunSummary::directory).map(RunDirectory::path),
+                hit.flatMap(RunSummary::provenance).map(Provenance::settings).orElse(List.of()),
+                decisions,
+                unfinished);
+    }
+
+    private Scenario smallest() {
+        return accepted.getFirst().scenario();
+    }
+
+    private void reduceFaults(Scenario original, FaultTimes faultTimes) throws InterruptedException {
+        List<FaultSpec> needed = DeltaDebugging.minimal(
+                original.faults(),
+                faults -> !faults.isEmpty() && tryCandidate("faults", faultTimes.only(original, faults)),
+                Integer.MAX_VALUE);
+        if (needed.size() == 1) {
+            tryCandidate("faults", original.withFaults(List.of()));
+        }
+    }
+
+    /**
+     * Removes all settings at once, or else as many as possible. Other settings permit other behaviour and reach other
+     * bugs, so the finding must be a violation, whose check follows the settings, and it must keep its cause.
+     */
+    private void reduceSettings() throws InterruptedException {
+        RunSummary hit = accepted.getFirst().sample().lastHit().orElseThrow();
+        if (hit.violations().isEmpty() || !RemovableSettings.canBeRemoved(smallest())) {
+            return;
+        }
+        evaluator.requireCausesOf(hit);
+        RemovableSettings settings = new RemovableSettings(smallest());
+        if (!tryCandidate("settings", settings.only(List.of()))) {
+            DeltaDebugging.minimal(
+                    settings.all(), kept -> tryCandidate("settings", settings.only(kept)), Integer.MAX_VALUE);
+        }
+    }
+
+    /** Repeats all reductions while any succeeds, because one reduction may enable another. */
+    private void reduceGreedily(List<Reduction> reductions) throws InterruptedException {
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            Scenario before = smallest();
+            for (Reduction reduction : reductions) {
+                reduce(reduction);
+            }
+            if (smallest().equals(before)) {
+                return;
+            }
+        }
+    }
+
+    private void reduce(Reduction reduction) throws InterruptedException {
+        for (Scenario candidate : reduction.candidates.apply(smallest())) {
+            if (tryCandidate(reduction.name, candidate)) {
+                reduce(reduction);
+                return;
+            }
+        }
+    }
+
+    /** Returns whether the candidate was accepted. A candidate that is not a valid scenario file is not run. */
+    private boolean tryCandidate(String step, Scenario candidate) throws InterruptedException {
+        Scenario parsed;
+        try {
+            parsed = ScenarioFile.parse(
+                    candidate.name(),
+                    ScenarioWriter.textWithSecrets(candidate.withSeed(smallest().seed())));
+        } catch (ScenarioException e) {
+            return false;
+        }
+        if (parsed.equals(smallest()) || rejected.contains(parsed.withSeed(0))) {
+            return false;
+        }
+        Evaluation evaluation = strategy.candidate(parsed);
+        return decide(step, evaluation, evaluation.good());
+    }
+
+    /**
+     * Falls back to earlier scenarios until one is confirmed, or needs no confirmation, as the oldest {@code certain}
+     * do.
+     */
+    private void confirm(int certain) throws InterruptedException {
+        boolean confirmed = false;
+        while (!confirmed && accepted.size() > certain) {
+            Optional<Evaluation> again = strategy.confirm(accepted.getFirst());
+            if (again.isEmpty()) {
+                return;
+            }
+            accepted.removeFirst();
+            confirmed = again.get().good();
+            decide(confirmed ? "confirmed" : "not confirmed", again.get(), confirmed);
+        }
+    }
+
+    /** Records a decision, and returns {@code kept}. */
+    private boolean decide(String step, Evaluation evaluation, boolean kept) {
+        TrialSample sample = evaluation.sample();
+        if (kept) {
+            accepted.addFirst(evaluation);
+        } else {
+            rejected.add(evaluation.scenario().withSeed(0));
+        }
+        Decision decision = new Decision(step, evaluation.scenario(), sample.rate(), sample.seconds(), kept);
+        decisions.add(decision);
+        listener.decided(decision);
+        // A decision from saved trials deletes nothing, because later saved trials still need their runs.
+        if (sample.hasNewTrials()) {
+            // Two runs are kept, because the smallest scenario may fail its confirmation.
+            runs.removeAllBut(accepted.stream()
+                    .limit(2)
+                    .flatMap(recent -> recent.sample().lastHit().stream())
+                    .toList());
+        }
+        return kept;
+    }
+}

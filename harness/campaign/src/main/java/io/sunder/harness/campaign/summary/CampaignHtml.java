@@ -1,0 +1,104 @@
+package io.sunder.harness.campaign.summary;
+
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.HtmlTemplates.FileLink;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The HTML summary of a campaign: its outcome, one row per scenario, each unexpected case with links to its files, the
+ * trend, and the settings.
+ */
+public final class CampaignHtml {
+    /** The name of the file in a campaign's directory. */
+    public static final String FILE = "summary.html";
+
+    private static final int MAX_REASONS = 3;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private CampaignHtml() {}
+
+    /** Returns the document. Its links are relative to the campaign's directory. */
+    public static String of(CampaignReport report, CampaignTrend trend) {
+        CampaignPlan plan = report.plan();
+        Map<String, Object> model = new HashMap<>();
+        List<RunSummary> unexpected = report.unexpected();
+        model.putAll(badge(report.outcome(), report.results()));
+        model.put("description", report.headline());
+        model.put(
+                "facts",
+                List.of(
+                        TIME.format(report.at()),
+                        "seeds " + plan.seeds(),
+                        report.results().size() + " of " + plan.cases().size() + " cases run"));
+        model.put("reasons", unexpected.stream().limit(MAX_REASONS).toList());
+        model.put(
+                "moreReasons", unexpected.size() > MAX_REASONS ? List.of(unexpected.size() - MAX_REASONS) : List.of());
+        model.put("remarks", report.notes());
+        model.put(
+                "rows",
+                ScenarioResults.of(report.results()).stream()
+                        .map(CampaignHtml::row)
+                        .toList());
+        model.put("findings", report.findings().sections());
+        model.put("grid", CampaignTrend.grid(trend.all()));
+        model.put("unexpected", cases(report, unexpected.stream()));
+        model.put(
+                "kept",
+                cases(
+                        report,
+                        report.results().stream()
+                                .filter(result ->
+                                        result.directory().isPresent() && result.category() == Category.AS_EXPECTED)));
+        model.put("comparisons", report.comparison().stream().toList());
+        // The first part of the settings is the target, which has its own column.
+        List<Map<String, Object>> settings = new ArrayList<>();
+        plan.settings()
+                .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
+        model.put("settings", settings);
+        model.put("tested", TestedSummary.of(report.results()));
+        return HtmlTemplates.render("campaign", report.outcome() + ": " + report.headline(), model);
+    }
+
+    /** Returns the text and the colour of an outcome. */
+    private static Map<String, Object> badge(CampaignOutcome outcome, List<RunSummary> results) {
+        String tone = switch (outcome) {
+            case PASSED ->
+                HtmlTemplates.tone(
+                        "valid", new GuaranteeSummary(results).damage().isPresent());
+            case FAILED -> "failed";
+            case UNDECIDED, UNKNOWN, ERROR -> "unknown";
+        };
+        return new HashMap<>(Map.of("outcome", outcome, "tone", tone));
+    }
+
+    private static Map<String, Object> row(ScenarioResults results) {
+        Map<String, Object> row = badge(CampaignOutcome.of(results.results(), true), results.results());
+        row.put("damage", new GuaranteeSummary(results.results()).damage().orElse(""));
+        row.put("results", results);
+        return row;
+    }
+
+    private static List<Map<String, Object>> cases(CampaignReport report, Stream<RunSummary> results) {
+        return results.map(result -> caseModel(report, result)).toList();
+    }
+
+    private static Map<String, Object> caseModel(CampaignReport report, RunSummary result) {
+        List<FileLink> files = report.files().getOrDefault(result.key(), List.of()).stream()
+                .map(Path::of)
+                .map(file -> FileLink.to(file, file.getFileName().toString()))
+                .toList();
+        String tone = result.category() == Category.FAILED ? "failed" : "unknown";
+        return Map.of("result", result, "tone", tone, "command", report.plan().command(result.key()), "files", files);
+    }
+}

@@ -1,0 +1,108 @@
+package io.sunder.harness.campaign.summary;
+
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.GuaranteeResult.Gap;
+import io.sunder.histories.verdict.GuaranteeResult.Status;
+import io.sunder.histories.verdict.GuaranteeText;
+import io.sunder.histories.verdict.Guarantees;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the runs of a campaign or hunt have lost or duplicated, and which guarantees they have not checked. */
+record GuaranteeSummary(List<RunSummary> results) {
+    GuaranteeSummary {
+        results = results.stream()
+                .filter(result -> !result.guarantees().results().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Returns a text for the first line, such as {@code 1,339 acknowledged records were lost in 1 run (allowed:
+     * acks=1)}. It is empty if no record was lost or is undecided, and none was duplicated with permission.
+     */
+    Optional<String> damage() {
+        List<Guarantees> violated =
+                select(run -> lost(run) && run.of(Guarantee.DURABILITY).status() == Status.VIOLATED);
+        List<Guarantees> allowed =
+                select(run -> lost(run) && run.of(Guarantee.DURABILITY).status() != Status.VIOLATED);
+        List<Guarantees> duplicated =
+                select(run -> run.of(Guarantee.NO_DUPLICATES).status() == Status.ALLOWED);
+        List<Guarantees> undecided = select(run ->
+                run.records().undecided() > 0 && run.of(Guarantee.DURABILITY).status() != Status.ALLOWED);
+        long unchecked =
+                undecided.stream().mapToLong(run -> run.records().undecided()).sum();
+        return Optional.of(Stream.of(
+                                clause(violated, loss(violated), List.of()),
+                                clause(allowed, loss(allowed), allowed),
+                                clause(
+                                        undecided,
+                                        counted(unchecked, "acknowledged record") + " could not be checked",
+                                        List.of()),
+                                clause(duplicated, "there were duplicates", duplicated))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining("; ")))
+                .filter(text -> !text.isEmpty());
+    }
+
+    private List<Guarantees> select(Predicate<Guarantees> test) {
+        return results.stream().map(RunSummary::guarantees).filter(test).toList();
+    }
+
+    private static boolean lost(Guarantees run) {
+        return run.records().lost() > 0;
+    }
+
+    private static String loss(List<Guarantees> runs) {
+        long lost = runs.stream().mapToLong(run -> run.records().lost()).sum();
+        return counted(lost, "acknowledged record") + (lost == 1 ? " was lost" : " were lost");
+    }
+
+    private static Optional<String> clause(List<Guarantees> runs, String what, List<Guarantees> permitted) {
+        List<String> permissions = permitted.stream()
+                .flatMap(run -> run.allowedBy().stream())
+                .distinct()
+                .toList();
+        return runs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(what + " in " + counted(runs.size(), "run") + GuaranteeText.allowedBy(permissions));
+    }
+
+    /** Returns a line for each scenario with an allowed loss or allowed duplicates: the headline of one of its runs. */
+    Stream<String> allowed() {
+        return ScenarioResults.of(results).stream().flatMap(scenario -> {
+            List<RunSummary> damaged = scenario.results().stream()
+                    .filter(result -> result.guarantees().hasAllowedDamage())
+                    .toList();
+            return damaged.stream()
+                    .filter(result -> result.directory().isPresent())
+                    .findFirst()
+                    .or(() -> damaged.stream().findFirst())
+                    .map(run -> run.key() + ": " + run.guarantees().headline()
+                            + (damaged.size() == 1
+                                    ? ""
+                                    : "; and " + counted(damaged.size() - 1, "more run") + " like it"))
+                    .stream();
+        });
+    }
+
+    /** Returns a line for each guarantee that some runs have not checked completely, with the first reason. */
+    Stream<String> unchecked() {
+        return Arrays.stream(Guarantee.values()).flatMap(guarantee -> {
+            List<Gap> gaps = results.stream()
+                    .flatMap(result ->
+                            result.guarantees().of(guarantee).gaps().stream().limit(1))
+                    .toList();
+            return gaps.stream()
+                    .limit(1)
+                    .map(first -> guarantee.json() + " checked in " + (results.size() - gaps.size()) + " of "
+                            + counted(results.size(), "run") + "; " + first.describe());
+        });
+    }
+}

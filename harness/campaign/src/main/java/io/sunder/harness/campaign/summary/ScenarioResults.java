@@ -1,0 +1,70 @@
+package io.sunder.harness.campaign.summary;
+
+import io.sunder.harness.campaign.runs.Proportion;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The results of one scenario in a campaign. The template {@code campaign.html} calls its public methods. */
+record ScenarioResults(String scenario, List<RunSummary> results) {
+    /** Groups results by scenario, in the order of each scenario's first result. */
+    static List<ScenarioResults> of(List<RunSummary> all) {
+        return all.stream()
+                .map(result -> result.key().scenario())
+                .distinct()
+                .map(scenario -> of(scenario, all))
+                .toList();
+    }
+
+    /** Selects the results of one scenario. */
+    static ScenarioResults of(String scenario, List<RunSummary> all) {
+        return new ScenarioResults(
+                scenario,
+                all.stream()
+                        .filter(result -> result.key().scenario().equals(scenario))
+                        .toList());
+    }
+
+    int count(Category category) {
+        return (int)
+                results.stream().filter(result -> result.category() == category).count();
+    }
+
+    /** Returns the number of results in each category, in the order of {@link Category}. */
+    public List<Integer> counts() {
+        return Stream.of(Category.values()).map(this::count).toList();
+    }
+
+    /** Returns the failures among the cases that ended as expected or failed. */
+    public Proportion failures() {
+        return new Proportion(count(Category.FAILED), count(Category.FAILED) + count(Category.AS_EXPECTED));
+    }
+
+    /** Returns the violations of all cases as a text such as {@code lost-write 12, duplicate 1}. */
+    public String anomalies() {
+        Map<String, Long> violations = new LinkedHashMap<>();
+        results.forEach(result -> result.violations().forEach((kind, n) -> violations.merge(kind, n, Long::sum)));
+        return RunSummary.describe(violations);
+    }
+
+    /** Returns the names of the anomalies in the failed cases, sorted. */
+    List<String> failedAnomalies() {
+        return results.stream()
+                .filter(result -> result.category() == Category.FAILED)
+                .flatMap(result -> result.violations().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    double seconds() {
+        return results.stream().mapToDouble(RunSummary::seconds).sum();
+    }
+
+    public long roundedSeconds() {
+        return Math.round(seconds());
+    }
+}

@@ -1,0 +1,171 @@
+package io.sunder.harness.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs campaigns from Java, without the command line. A fake executor replaces the clusters. */
+class CampaignTest {
+    private final List<PlannedRun> executed = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    /** Runs a campaign in which seed 2 loses writes. */
+    private CampaignReport run(Campaign campaign) throws InterruptedException {
+        RunExecutor executor = (trial, created) -> {
+            executed.add(trial);
+            Scenario scenario = trial.settings().scenario();
+            RunDirectory run = RunDirectory.create(trial.settings().store(), scenario.name(), Instant.now());
+            RunSummary result = scenario.seed() == 2
+                    ? Results.invalid(scenario.name(), 2)
+                    : Results.valid(scenario.name(), scenario.seed());
+            return result.withRunPath(run.path().toString());
+        };
+        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), (trial, result) -> {});
+    }
+
+    private Campaign campaign(String seeds, String... sources) {
+        return new Campaign(List.of(sources), Seeds.parse(seeds), directory.resolve("results"));
+    }
+
+    @Test
+    void returnsTheResultsWritesSummariesAndKeepsOnlyFailedRuns() throws InterruptedException {
+        CampaignReport report = run(campaign("1..3", "quickstart").jobs(2));
+
+        assertThat(report.results())
+                .extracting(RunSummary::category)
+                .containsExactly(Category.AS_EXPECTED, Category.FAILED, Category.AS_EXPECTED);
+        assertThat(directory.resolve("results/junit.xml")).content().contains("failures=\"1\"");
+        assertThat(directory.resolve("results/summary.html")).content().contains("3 of 3 cases run");
+        assertThat(directory.resolve("results/runs/quickstart").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void resumesUnlessItIsFresh() throws InterruptedException {
+        run(campaign("1..2", "quickstart"));
+        executed.clear();
+
+        assertThat(run(campaign("1..3", "quickstart")).results()).hasSize(3);
+        assertThat(executed).extracting(trial -> trial.key().seed()).containsExactly(3L);
+
+        CampaignReport fresh = run(campaign("2", "quickstart").fresh(true).compareWith(directory.resolve("results")));
+        assertThat(executed).hasSize(2);
+        assertThat(fresh.comparison().orElseThrow().text()).contains("1 of 3 before, 1 of 1 now");
+    }
+
+    @Test
+    void refusesToResumeWithAChangedScenario() throws InterruptedException, IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), "name: a\n");
+        run(campaign("1", file.toString()));
+        Files.writeString(file, "name: a\nbrokers: 5\n");
+
+        assertThatThrownBy(() -> run(campaign("1..2", file.toString())))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContainingAll("brokers 3", "brokers 5", "--fresh");
+        assertThat(executed).hasSize(1);
+    }
+
+    @Test
+    void runsEveryScenarioWithOneSeedBeforeTheNextSeed() throws InterruptedException, IOException {
+        Files.writeString(directory.resolve("b.yaml"), "name: second");
+        Files.writeString(directory.resolve("a.yml"), "name: first");
+        Files.writeString(directory.resolve("notes.txt"), "not a scenario");
+
+        run(campaign("1..2", directory.toString(), "quickstart"));
+
+        assertThat(executed)
+                .extracting(trial -> trial.key().toString())
+                .containsExactly(
+                        "first seed 1",
+                        "second seed 1",
+                        "quickstart seed 1",
+                        "first seed 2",
+                        "second seed 2",
+                        "quickstart seed 2");
+    }
+
+    @Test
+    void rejectsMissingAndDuplicateScenarios() {
+        assertThrows(ScenarioException.class, () -> run(campaign("1", "nowhere")));
+        assertThrows(ScenarioException.class, () -> run(campaign("1", directory.toString())));
+        assertThatThrownBy(() -> run(campaign("1", "quickstart", "quickstart")))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("second scenario");
+    }
+
+    @Test
+    void reportsAllInvalidScenariosAtOnce() throws IOException {
+        Files.writeString(directory.resolve("a.yaml"), "name: a\nbrokers: none\n");
+        Files.writeString(directory.resolve("b.yaml"), "name: b\n");
+        Files.writeString(directory.resolve("c.yaml"), "brokers: 3\n");
+
+        String message = assertThrows(
+                        ScenarioException.class, () -> run(campaign("1", directory.toString(), "nowhere")))
+                .getMessage();
+
+        List<String> lines = message.lines().toList();
+        assertEquals(4, lines.size(), message);
+        assertEquals("campaign: 3 scenarios cannot be used:", lines.get(0));
+        assertTrue(lines.get(1).startsWith("  " + directory.resolve("a.yaml") + ":2:"), message);
+        assertTrue(lines.get(2).contains("c.yaml") && lines.get(3).contains("nowhere"), message);
+        assertThat(executed).isEmpty();
+    }
+
+    @Test
+    void eachCaseGoesToOneShardAndEachShardGetsEveryScenario() throws InterruptedException {
+        String[] scenarios = {"quickstart", "vacuous", "unclean-election"};
+        for (int number = 1; number <= 3; number++) {
+            Campaign shard = new Campaign(List.of(scenarios), Seeds.parse("1..4"), directory.resolve("shard" + number));
+            assertThat(run(shard.shard(new WorkShard(number, 3))).results())
+                    .hasSize(4)
+                    .extracting(result -> result.key().scenario())
+                    .contains(scenarios);
+        }
+        assertThat(executed).extracting(PlannedRun::key).hasSize(12).doesNotHaveDuplicates();
+    }
+
+    /** Users copy this script, and would otherwise discover the problem only during the night. */
+    @Test
+    void theNightlyExampleFitsItsBudgetWithAMinuteToSpareForEachRun() throws InterruptedException, IOException {
+        run(campaign("1", nightly("SCENARIOS").split("\\s+", -1)));
+        Duration oneSeed = executed.stream()
+                .map(trial -> trial.settings().scenario().limits().time().plusMinutes(1))
+                .reduce(Duration.ZERO, Duration::plus);
+        Duration budget = Duration.parse("PT" + nightly("BUDGET"));
+        assertThat(oneSeed.multipliedBy(Long.parseLong(nightly("SEEDS")))).isBetween(budget.dividedBy(2), budget);
+    }
+
+    private static String nightly(String setting) throws IOException {
+        Matcher value = Pattern.compile("SUNDER_" + setting + ":=([^}]+)")
+                .matcher(Files.readString(Path.of("../../docs/ci/nightly")));
+        assertTrue(value.find(), setting);
+        return value.group(1).strip();
+    }
+}

@@ -1,0 +1,122 @@
+package io.sunder.harness.campaign.shrink;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ShrinkDirectoryTest {
+    @TempDir
+    private Path path;
+
+    private ShrinkDirectory directory() {
+        return new ShrinkDirectory(path);
+    }
+
+    @Test
+    void refusesAnotherTaskUnlessItIsFresh() {
+        directory().open("run a", false);
+        directory().open("run a", false);
+        String message = assertThrows(UsageException.class, () -> directory().open("run b", false))
+                .getMessage();
+        assertTrue(message.contains("(run a)"), message);
+        directory().open("run b", true);
+        directory().open("run b", false);
+    }
+
+    @Test
+    void neverDeletesRunsThatItDidNotCreate() throws IOException {
+        Path run = Files.createDirectories(path.resolve("runs/s/20261204T220000.001Z"));
+        assertThrows(RunException.class, () -> directory().open("run a", false));
+        assertThrows(RunException.class, () -> directory().open("run a", true));
+        assertTrue(Files.exists(run));
+    }
+
+    @Test
+    void writesAScenarioThatCanBeRun() throws IOException {
+        Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
+        directory().open("run a", false);
+        directory().writeScenario(scenario, "shrunk from a\nshows lost-write");
+
+        String text = Files.readString(directory().scenario());
+
+        assertTrue(text.startsWith("# shrunk from a\n# shows lost-write\nname: s-shrunk\n"), text);
+        assertEquals(scenario.withName("s-shrunk"), ScenarioFile.parse("file", text));
+    }
+
+    @Test
+    void writesAHistoryThatShowsTheAnomaly() throws IOException {
+        directory().open("run a", false);
+        Path run = Files.createDirectories(path.resolve("run"));
+        Path history = run.resolve("history.jsonl.zst");
+        try (var out = io.sunder.histories.history.Compression.of(history).compress(Files.newOutputStream(history))) {
+            Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), out);
+        }
+
+        Path small = directory().writeHistory(run, AnomalyKind.LOST_WRITE);
+
+        assertEquals(directory().path().resolve("history.jsonl"), small);
+        assertTrue(io.sunder.histories.check.HistoryCheck.check(small).count(AnomalyKind.LOST_WRITE) > 0);
+    }
+
+    @Test
+    void keepsOnlyTheRunsOfTheTwoSmallestScenarios() throws InterruptedException {
+        Path store = new RunStore(path).root();
+
+        assertTrue(Files.isDirectory(shrinkWithRunsIn(store).run().orElseThrow()));
+        assertEquals(2, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
+    }
+
+    /** The trials may have been downloaded, and the result's run is both read and changed. */
+    @Test
+    void ignoresARunOutsideItsStore(@TempDir Path elsewhere) throws InterruptedException {
+        assertEquals(Optional.empty(), shrinkWithRunsIn(elsewhere).run());
+    }
+
+    private ShrinkResult shrinkWithRunsIn(Path store) throws InterruptedException {
+        Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
+        Rerun alwaysLoses = candidate -> Optional.of(Results.invalid("s", 1)
+                .withRunPath(
+                        RunDirectory.create(store, "s", Instant.now()).path().toString()));
+        TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
+        return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
+                .shrink(scenario, scenario);
+    }
+
+    @Test
+    void theCommandHasOnlyNonDefaultOptions() {
+        assertEquals(
+                "sunder run s.yaml",
+                ShrinkReport.command(
+                        Path.of("s.yaml"),
+                        Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
+        assertEquals(
+                "sunder run s.yaml --runtime simulation",
+                ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation", "kafka", "my/kafka:7")));
+        String runtime = Runtimes.isDefault(Runtimes.named("docker")) ? "" : " --runtime docker";
+        assertEquals(
+                "sunder run s.yaml" + runtime + " --toxiproxy container --image kafka=my/kafka:7",
+                ShrinkReport.command(
+                        Path.of("s.yaml"),
+                        Map.of("runtime", "docker", "toxiproxy", "container", "kafka", "my/kafka:7")));
+    }
+}

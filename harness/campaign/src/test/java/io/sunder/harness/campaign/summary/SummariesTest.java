@@ -1,0 +1,185 @@
+package io.sunder.harness.campaign.summary;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.xml.sax.InputSource;
+
+class SummariesTest {
+    private static final List<RunSummary> RESULTS = List.of(
+            Results.valid("quickstart", 1),
+            Results.invalid("quickstart", 2),
+            Results.control(1, Status.INVALID),
+            Results.inconclusive("quickstart", 3, Status.HARNESS_ERROR),
+            Results.inconclusive("quickstart", 4, Status.UNKNOWN));
+
+    private static CampaignReport report(Optional<Comparison> comparison) {
+        List<PlanEntry> cases = new ArrayList<>();
+        for (long seed = 1; seed <= 6; seed++) {
+            cases.add(new PlanEntry("quickstart", seed, "my scenarios/quickstart.yaml"));
+        }
+        cases.add(new PlanEntry("control", 1, "control"));
+        Map<String, String> settings = Map.of("quickstart", "kafka:4.4.0, runtime process, {a=1}", "control", "kafka");
+        return new CampaignReport(
+                Instant.parse("2026-12-04T22:00:00Z"),
+                new CampaignPlan(cases, "1..6", settings, List.of("--target", "kafka")),
+                RESULTS,
+                Map.of(new RunKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
+                List.of("not shown: 1 failed case"),
+                List.of(),
+                comparison,
+                Baseline.NONE);
+    }
+
+    @Test
+    void theTableCountsByScenario() {
+        List<String> lines = report(Optional.empty()).table().lines().toList();
+        assertEquals(3, lines.size());
+        assertEquals(
+                "quickstart     1      1       1       1  1 of 2 (50 %, 95 % interval 9-91 %)      lost-write 3",
+                lines.get(1));
+        assertTrue(lines.get(2).startsWith("control        1      0       0       0  0 of 1"), lines.get(2));
+    }
+
+    @Test
+    void junitXmlDistinguishesFailuresFromErrors() throws Exception {
+        Document xml = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(new InputSource(new StringReader(JUnitXml.of(withMore()))));
+        Element suite = xml.getDocumentElement();
+        assertEquals("testsuite", suite.getTagName());
+        assertEquals("4", suite.getAttribute("tests"));
+        assertEquals("1", suite.getAttribute("skipped"));
+        assertEquals("1", suite.getAttribute("failures"));
+        assertEquals("1", suite.getAttribute("errors"));
+        assertEquals(4, suite.getElementsByTagName("testcase").getLength());
+        Element late = (Element) suite.getElementsByTagName("skipped").item(0).getParentNode();
+        assertEquals("late", late.getAttribute("name"));
+        Element failure = (Element) suite.getElementsByTagName("failure").item(0);
+        assertEquals("lost-write", failure.getAttribute("type"));
+        assertEquals("invalid, expected valid: value 7 <lost> & \"gone\"?", failure.getAttribute("message"));
+        Element failed = (Element) failure.getParentNode();
+        assertEquals("quickstart", failed.getAttribute("name"), "no seed is in a test's name");
+        assertEquals("131.250", failed.getAttribute("time"));
+        assertDescribesTheFailure(failure.getTextContent());
+    }
+
+    private static CampaignReport withMore() {
+        CampaignReport base = report(Optional.empty());
+        List<PlanEntry> cases = new ArrayList<>(base.plan().cases());
+        cases.addAll(List.of(new PlanEntry("late", 9, "late"), new PlanEntry("unsure", 1, "unsure")));
+        List<RunSummary> results = new ArrayList<>(RESULTS);
+        results.add(Results.inconclusive("unsure", 1, Status.UNKNOWN));
+        return new CampaignReport(
+                base.at(),
+                new CampaignPlan(cases, "", Map.of(), List.of()),
+                results,
+                base.files(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Baseline.NONE);
+    }
+
+    private static void assertDescribesTheFailure(String text) {
+        for (String part : List.of(
+                "seed 2: invalid, expected valid: value 7 <lost>",
+                "fault f1 (kill broker-1)",
+                "try again: sunder run 'my scenarios/quickstart.yaml' --seed 2")) {
+            assertTrue(text.contains(part), text);
+        }
+    }
+
+    private static String html(CampaignReport report) {
+        return CampaignHtml.of(report, CampaignTrend.EMPTY.with(RESULTS, report.at()));
+    }
+
+    @Test
+    void theHtmlIsEscaped() {
+        String html = html(report(Optional.empty()));
+        assertTrue(html.contains("5 of 7 cases run"));
+        assertTrue(html.contains("value 7 &lt;lost&gt; &amp; &quot;gone&quot;"));
+        assertFalse(html.contains("<lost>"));
+    }
+
+    @Test
+    void theHtmlShowsTheSettingsAndHowToRepeatAFailure() {
+        String html = html(report(Optional.empty()));
+        assertTrue(
+                html.matches("(?s).*<h1>FAILED &mdash; \\S+ seed \\d is invalid, which was not expected; 5 runs: .*"),
+                html);
+        assertTrue(html.contains("not shown: 1 failed case"), html);
+        assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
+        assertTrue(
+                html.contains("FAILED</span></td><td>lost-write 3</td>"
+                        + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)),
+                html);
+        assertTrue(html.contains("</td><td class=\"n\">131</td>"), html);
+        assertTrue(html.contains("<td>quickstart</td><td>kafka:4.4.0</td><td>runtime process, {a=1}</td>"), html);
+        assertTrue(html.contains("invalid, expected valid</span> lost-write 3"), html);
+        assertTrue(html.contains(">2026-12-04</th>") && html.contains("1 of 4 failed"), html);
+        assertTrue(
+                html.contains("<code>sunder run 'my scenarios/quickstart.yaml' --seed 2 --target kafka</code>"), html);
+        assertTrue(html.contains("<a href=\"runs/quickstart/x/verdict.json\">verdict.json</a>"), html);
+    }
+
+    @Test
+    void everySummaryIncludesTheComparison(@TempDir Path folder) throws Exception {
+        Comparison comparison = Comparison.of(
+                "<nightly>",
+                List.of(Results.valid("quickstart", 1), Results.control(1, Status.INVALID)),
+                RESULTS,
+                List.of("other settings (now <x>): quickstart"));
+        assertEquals(
+                List.of(
+                        "compared with <nightly>",
+                        "  new             quickstart: 0 of 1 before, 1 of 2 now; p = 1.000, not significant;"
+                                + " not found before: lost-write",
+                        "  other settings (now <x>): quickstart"),
+                comparison.text().lines().toList());
+        String html = html(report(Optional.of(comparison)));
+        assertTrue(html.contains("<h2>Compared with &lt;nightly&gt;</h2>"), html);
+        assertTrue(html.contains("<tr><td>quickstart</td><td>new</td>"), html);
+        assertTrue(html.contains("<p>other settings (now &lt;x&gt;): quickstart</p>"), html);
+        assertTrue(html.contains("<td class=\"n\">1.000</td><td>not significant; not found"), html);
+        assertEquals(1, comparison.rows().size(), "the control did not fail");
+        Path summary = folder.resolve("summary.md");
+        GitHubNotes.summarize(report(Optional.of(comparison)), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));
+        assertTrue(Files.readString(summary).contains("| quickstart | new | 0 of 1 (0 %"), Files.readString(summary));
+    }
+
+    @Test
+    void annotationsAppearOnlyOnGitHub(@TempDir Path folder) throws Exception {
+        assertEquals(List.of(), GitHubNotes.annotations(RESULTS, Map.of()));
+        List<String> lines = GitHubNotes.annotations(RESULTS, Map.of("GITHUB_ACTIONS", "true"));
+        assertEquals(3, lines.size());
+        assertTrue(lines.get(0).startsWith("::error title=sunder%3A quickstart seed 2::invalid, expected valid: "));
+        assertTrue(lines.get(1).startsWith("::warning title="));
+        Path summary = folder.resolve("summary.md");
+        GitHubNotes.summarize(report(Optional.empty()), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));
+        assertTrue(Files.readString(summary).contains("| quickstart | 1 | 1 | 1 | 1 | 1 of 2"));
+        assertTrue(Files.readString(summary).contains("\n\nnot shown: 1 failed case\n"));
+        assertDescribesTheFailure(Files.readString(summary));
+        GitHubNotes.summarize(report(Optional.empty()), Map.of());
+    }
+}

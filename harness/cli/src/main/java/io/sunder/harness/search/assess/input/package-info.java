@@ -1,5 +1,0 @@
-/** Reads Strimzi resources, Compose files and properties into a scenario, without executing anything in them. */
-@NullMarked
-package io.sunder.harness.search.assess.input;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Repeats the run of an application with a crash at each of its effects, and finds the unsafe windows. */
-@NullMarked
-package io.sunder.harness.search.crash;
-
-import org.jspecify.annotations.NullMarked;

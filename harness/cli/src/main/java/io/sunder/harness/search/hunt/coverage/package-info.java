@@ -1,5 +1,0 @@
-/** What a hunt has executed of the target's code, and of the lines in which it differs from a reference. */
-@NullMarked
-package io.sunder.harness.search.hunt.coverage;
-
-import org.jspecify.annotations.NullMarked;

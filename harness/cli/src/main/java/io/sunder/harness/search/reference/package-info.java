@@ -1,9 +1,0 @@
-/**
- * Separates the regressions of a build from the bugs that a reference build has too. {@link
- * io.sunder.harness.search.reference.ReferenceComparison} decides which runs to make, and {@code Evidence} what they
- * show. The method is specified in {@code docs/reference/comparison.md}.
- */
-@NullMarked
-package io.sunder.harness.search.reference;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shrinking: the search for the smallest scenario that reproduces a failure as often as the original does. */
-@NullMarked
-package io.sunder.harness.search.shrink;
-
-import org.jspecify.annotations.NullMarked;

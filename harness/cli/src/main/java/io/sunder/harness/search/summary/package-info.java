@@ -1,5 +1,0 @@
-/** Summaries of campaigns and hunts: tables, HTML, JUnit XML, GitHub annotations and trends. */
-@NullMarked
-package io.sunder.harness.search.summary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Trials: runs of a scenario whose results are counted. {@link io.sunder.harness.search.trial.TrialRunner} runs them in
- * parallel and resumably. Campaigns, replays, shrinking, self-tests and hunts only choose the next trial.
- */
-@NullMarked
-package io.sunder.harness.search.trial;
-
-import org.jspecify.annotations.NullMarked;

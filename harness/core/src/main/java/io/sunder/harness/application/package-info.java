@@ -1,3 +1,0 @@
-/** The running instances of the user's application, as local processes or containers. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.application;

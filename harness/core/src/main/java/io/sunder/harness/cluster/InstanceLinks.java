@@ -1,0 +1,112 @@
+package io.sunder.harness.cluster;
+
+import io.sunder.harness.broker.Node;
+import io.sunder.harness.link.LinkEndpoint;
+import io.sunder.harness.link.LinkId;
+import io.sunder.harness.link.LinkMesh;
+import io.sunder.histories.history.InstanceNames;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The links from each instance to each broker and service. They lead to the brokers' direct listeners and not through
+ * the clients' links, so each message passes exactly one link. They replace the addresses that the brokers advertise by
+ * their own, or by those of their {@link TlsGateway}s. Their engine runs in this process, also if the cluster is in
+ * containers.
+ */
+public final class InstanceLinks implements AutoCloseable {
+    private final BrokerCluster cluster;
+    private final LinkMesh mesh;
+    private final Map<LinkId, TlsGateway> gateways = new ConcurrentHashMap<>();
+
+    public InstanceLinks(BrokerCluster cluster, LinkMesh mesh) {
+        this.cluster = cluster;
+        this.mesh = mesh;
+    }
+
+    /** Adds the links of a number of instances to the mesh, unless the cluster does not allow links. */
+    public void add(int instances) {
+        for (int number = 1; number <= instances && areAllowed(); number++) {
+            Map<LinkId, Integer> brokers = brokersOf(number);
+            mesh.add(brokers.entrySet().stream()
+                    .map(link -> new LinkEndpoint(link.getKey(), freeAddress(), cluster.directAddress(link.getValue())))
+                    .toList());
+            Map<LinkId, String> advertised = new HashMap<>();
+            brokers.forEach((link, broker) -> {
+                advertised.put(link, cluster.advertisedDirectly(broker));
+                InetSocketAddress listen = mesh.endpoint(link).listen();
+                cluster.credentials()
+                        .certificate()
+                        .ifPresent(certificate -> gateways.put(
+                                link,
+                                new TlsGateway(
+                                        certificate, new InetSocketAddress(listen.getHostString(), listen.getPort()))));
+            });
+            mesh.rewriteAdvertisedAddresses(advertised, this::address);
+        }
+    }
+
+    /** Adds a link from each instance to the service at a position of its application, from 0. */
+    public void addService(int position, String name, InetSocketAddress address, int instances) {
+        int id = Node.FIRST_APPLICATION_SERVICE + position;
+        mesh.registerService(id, name);
+        mesh.add(IntStream.rangeClosed(1, instances)
+                .mapToObj(number -> new LinkEndpoint(
+                        new LinkId(InstanceNames.name(number), Integer.toString(id)), freeAddress(), address))
+                .toList());
+    }
+
+    /** A simulated network chooses the port itself, so that it does not depend on earlier runs. */
+    private InetSocketAddress freeAddress() {
+        return LoopbackPorts.address(cluster.programHost().isPresent() ? 0 : LoopbackPorts.next());
+    }
+
+    /** Returns how the instance with a number connects. */
+    public Routes routes(int number) {
+        Map<String, InetSocketAddress> services = new HashMap<>();
+        mesh.services()
+                .forEach((id, name) -> services.put(
+                        name,
+                        mesh.endpoint(new LinkId(InstanceNames.name(number), id))
+                                .listen()));
+        return new Routes(access(number), services);
+    }
+
+    private ClientAccess access(int number) {
+        return new ClientAccess(
+                areAllowed()
+                        ? brokersOf(number).keySet().stream().map(this::address).collect(Collectors.joining(","))
+                        : cluster.bootstrapServers(),
+                cluster.security());
+    }
+
+    private String address(LinkId link) {
+        TlsGateway gateway = gateways.get(link);
+        return gateway == null ? LinkMesh.format(mesh.endpoint(link).listen()) : gateway.address();
+    }
+
+    /** An existing cluster with TLS has no links. */
+    private boolean areAllowed() {
+        return !cluster.links().isEmpty();
+    }
+
+    private Map<LinkId, Integer> brokersOf(int number) {
+        Map<LinkId, Integer> brokers = new LinkedHashMap<>();
+        cluster.nodes().stream()
+                .filter(Node::isBroker)
+                .forEach(broker -> brokers.put(
+                        new LinkId(InstanceNames.name(number), Integer.toString(broker.id())), broker.id()));
+        return brokers;
+    }
+
+    /** Closes the gateways. The links end with the mesh. */
+    @Override
+    public void close() {
+        gateways.values().forEach(TlsGateway::close);
+    }
+}

@@ -1,5 +1,0 @@
-/** Baselines: files of known findings, which are listed but do not fail a job. */
-@NullMarked
-package io.sunder.harness.diagnosis.baseline;
-
-import org.jspecify.annotations.NullMarked;

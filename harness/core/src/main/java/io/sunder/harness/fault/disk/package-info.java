@@ -1,3 +1,0 @@
-/** The faults on logs, disks and the remote store. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.fault.disk;

@@ -1,3 +1,0 @@
-/** An application under test, as a part of a run. */
-@org.jspecify.annotations.NullMarked
-package io.sunder.harness.run.application;

@@ -1,0 +1,51 @@
+package io.sunder.extension.application.deployment;
+
+import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.cluster.Routes;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.workloads.application.Application;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+
+/** Prepares applications that run without a cluster. */
+public final class Deployments {
+    private Deployments() {}
+
+    /**
+     * Returns the environment of a workload with some keys. ApplicationInstance N has the broker {@code 127.0.0.1:port.apply(N)}.
+     */
+    public static ApplicationEnvironment environment(String keys, Path directory, IntUnaryOperator port) {
+        Application application = ScenarioFile.parse(
+                        directory.resolve("s.yaml").toString(),
+                        "{name: s, workload: {name: application, directory: '" + directory
+                                + "', writes: b, guarantee: exactly-once, "
+                                + (keys.contains("send") ? "" : "reads: a, ") + keys + "}}")
+                .workload()
+                .application()
+                .orElseThrow();
+        IntFunction<ClientAccess> access = number -> new ClientAccess("127.0.0.1:" + port.applyAsInt(number), Map.of());
+        return new ApplicationEnvironment(
+                application,
+                directory,
+                access.apply(0),
+                number -> new Routes(access.apply(number), Map.of()),
+                Optional.empty());
+    }
+
+    /** Starts the instances. */
+    public static Deployment start(ApplicationEnvironment environment, ApplicationInstance.Listener listener) {
+        Deployment deployment = new Deployment(
+                environment, listener, () -> ApplicationNetwork.create(ImageSettings.of(System.getenv()), step -> {}));
+        deployment.all().forEach(ApplicationInstance::start);
+        return deployment;
+    }
+
+    /** Returns the key with a shell command. */
+    public static String command(String command) {
+        return "command: '" + command.replace("'", "''") + "'";
+    }
+}

@@ -1,0 +1,152 @@
+package io.sunder.extension.assess;
+
+import io.sunder.extension.assess.input.Configuration;
+import io.sunder.extension.assess.input.ConfigurationFiles;
+import io.sunder.harness.broker.Security;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.campaign.summary.CampaignHtml;
+import io.sunder.harness.cli.Subcommand;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.RuntimeOptions;
+import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.TerminalSummary;
+import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ClusterRuntime;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code sunder assess}: shows what a configuration loses in each standard failure. */
+@Command(
+        name = "assess",
+        description = {
+            "Shows what your configuration loses when something fails.",
+            "It runs standard failures on the Kafka release of your files, and tests advice for each loss.",
+            "Nothing in the files is executed, no address in them is contacted, and no secret is saved.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  sunder assess kafka.yaml topics.yaml producer.properties",
+            "  sunder assess compose.yaml --require leader-crash,zone-failure",
+            "",
+            "Exit code: 1 if a required failure lost acknowledged records or broke a guarantee, else 255 after a harness",
+            "error, else 2 if a failure was not run, or a required one is unknown or is permitted to lose records, else 0."
+        })
+public final class AssessCommand implements Callable<Integer>, Subcommand {
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "Strimzi resources, a Compose file, the properties of nodes, producers and consumers, or one scenario.")
+    private List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--require",
+            paramLabel = "FAILURE",
+            split = ",",
+            description =
+                    "The failures that must not lose an acknowledged record (default: those of a single node or disk).")
+    private List<String> required = new ArrayList<>();
+
+    @Option(
+            names = "--failure",
+            paramLabel = "SCENARIO",
+            description =
+                    "Also try the faults of this file, in place of a standard failure of the same name; may be repeated.")
+    private List<Path> ownFailures = new ArrayList<>();
+
+    @Option(
+            names = "--target",
+            paramLabel = "TARGET",
+            description = "The release to test, such as kafka:4.1.2 (default: that of the files).")
+    private Optional<String> target = Optional.empty();
+
+    @Option(names = "--seed", paramLabel = "N", description = "The seed of all runs (default: ${DEFAULT-VALUE}).")
+    private long seed = 1;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "The directory for scenarios, runs and summaries (default: ${DEFAULT-VALUE}).")
+    private Path directory = Path.of("store/assessment");
+
+    @Option(names = "--json", description = "Print the result as JSON, and the progress on standard error.")
+    private boolean json;
+
+    @Mixin
+    private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
+
+    @Mixin
+    private RuntimeOptions runtime = new RuntimeOptions();
+
+    @Mixin
+    private VerbosityOptions verbosity = new VerbosityOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        target.ifPresent(named -> UsageException.wrapInvalid(() -> Target.parse(named)));
+        Configuration configuration = ConfigurationFiles.read(files, target);
+        Runtimes.all().forEach(ClusterRuntime::expectFewRuns);
+        Map<String, Failure> failures = new LinkedHashMap<>();
+        Failure.standard().forEach(failure -> failures.put(failure.name(), failure));
+        ownFailures.stream().map(Failure::read).forEach(failure -> failures.put(failure.name(), failure));
+        try (Console console = verbosity.open(json);
+                GracefulShutdown shutdown = new GracefulShutdown()) {
+            RuntimeChoice choice = chooseRuntime(configuration, console);
+            Assessment.Options options = new Assessment.Options(
+                    List.copyOf(failures.values()),
+                    Set.copyOf(required),
+                    choice,
+                    seed,
+                    jobs.count(choice.orDefault()),
+                    directory);
+            AssessmentReport report = new Assessment(configuration, options, shutdown.runs(), console).run();
+            print(report, console);
+            return shutdown.exitWith(ExitCode.of(report.status()));
+        }
+    }
+
+    private RuntimeChoice chooseRuntime(Configuration configuration, Console console) {
+        RuntimeChoice choice = runtime.choice();
+        if (choice.runtime().isPresent()) {
+            return choice;
+        }
+        Optional<String> obstacle = choice.engine().isPresent()
+                        || !configuration.scenario().cluster().security().equals(Security.NONE)
+                ? Optional.of("a simulation has neither TLS, SASL nor a real Toxiproxy")
+                : Runtimes.forExactReplay().whyUnavailable(console::progress);
+        obstacle.ifPresent(reason -> console.note(
+                "using " + choice.orDefault().nodes() + ", which takes longer than simulation: " + reason));
+        return choice.on(obstacle.isEmpty() ? Runtimes.forExactReplay() : choice.orDefault());
+    }
+
+    private void print(AssessmentReport report, Console console) {
+        console.conclude(ExitCode.summary(ExitCode.of(report.status()), "PASSED", "FAILED", report.headline())
+                .amberIf(report.hasDamage()));
+        report.lines().forEach(console::result);
+        console.verbatim(console.render(TerminalSummary.sequel()
+                .addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)))
+                .addNext(NextCommands.command("report open " + NextCommands.word(directory)), "the HTML report")));
+        if (json) {
+            System.out.println(report.toJson());
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.sunder.extension.assess;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.summary.CampaignHtml;
+import io.sunder.harness.campaign.summary.CampaignOutcome;
+import io.sunder.harness.campaign.summary.CampaignPlan;
+import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.report.HtmlTemplates;
+import io.sunder.harness.report.HtmlTemplates.FileLink;
+import io.sunder.harness.run.directory.RunDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the summaries of an assessment: JSON, JUnit XML and an HTML page. */
+final class AssessmentFiles {
+
+    private static final String JSON = "assessment.json";
+    private static final String JUNIT = "junit.xml";
+
+    private AssessmentFiles() {}
+
+    /** Deletes the summaries of an earlier assessment, so that none outlasts an interrupted one. */
+    static void delete(Path directory) {
+        Stream.of(JSON, JUNIT, CampaignHtml.FILE)
+                .map(directory::resolve)
+                .forEach(file -> RunException.wrapIo(file + " cannot be deleted", () -> Files.deleteIfExists(file)));
+    }
+
+    static void write(AssessmentReport report) {
+        Path directory = report.options.directory();
+        RunDirectory.write(directory.resolve(JSON), json(report) + "\n");
+        RunDirectory.write(directory.resolve(JUNIT), JUnitXml.of(asCampaign(report)));
+        RunDirectory.write(directory.resolve(CampaignHtml.FILE), html(report));
+    }
+
+    static String json(AssessmentReport report) {
+        ObjectNode root = JsonMapper.shared()
+                .createObjectNode()
+                .put("format", "sunder-assessment/1")
+                .put("verdict", report.status().json())
+                .put("headline", report.headline())
+                .put("tested", report.tested());
+        ArrayNode failures = root.putArray("failures");
+        report.rows.forEach(row -> putRun(failures.addObject(), row).put("required", report.isRequired(row)));
+        ArrayNode notApplicable = root.putArray("not-applicable");
+        report.notApplicable.forEach(
+                (name, reason) -> notApplicable.addObject().put("name", name).put("reason", reason));
+        ArrayNode advice = root.putArray("advice");
+        report.advice.forEach(tried -> putRun(advice.addObject(), tried.after())
+                .put("change", tried.change())
+                .put("cures", tried.cures()));
+        ArrayNode notes = root.putArray("notes");
+        report.configuration
+                .notes()
+                .forEach(note -> notes.addObject().put("kind", note.label()).put("text", note.text()));
+        report.warnings()
+                .forEach(warning -> notes.addObject().put("kind", "warning").put("text", warning));
+        return root.toPrettyString();
+    }
+
+    private static ObjectNode putRun(ObjectNode json, FailureRun run) {
+        json.put("name", run.failure().name())
+                .put("verdict", run.result().status().json());
+        run.damage()
+                .ifPresent(damage -> json.put("lost", damage.lost())
+                        .put("loss-permitted-but-not-shown", damage.wasLucky())
+                        .put("duplicated", damage.duplicated())
+                        .put("reads-went-back", damage.readsWentBack())
+                        .put("write-outage-ms", damage.writeOutageMs())
+                        .put("read-outage-ms", damage.readOutageMs())
+                        .put("lasting-outage", run.hasLastingOutage()));
+        run.problem().ifPresent(problem -> json.put("problem", problem));
+        run.result()
+                .directory()
+                .ifPresent(directory -> json.put("run", directory.path().toString()));
+        return json.put("scenario", run.file().toString());
+    }
+
+    /** Each failure is a test case, which passes unless it decides the exit code. */
+    private static CampaignReport asCampaign(AssessmentReport report) {
+        List<PlanEntry> cases = report.rows.stream()
+                .map(row -> new PlanEntry(
+                        row.failure().name(), report.options.seed(), row.file().toString()))
+                .toList();
+        List<RunSummary> results = report.rows.stream()
+                .map(row -> RunSummary.of(
+                                row.result().key(),
+                                report.status(row),
+                                Status.VALID,
+                                row.lost() > 0 && report.isRequired(row) ? Map.of("lost-write", row.lost()) : Map.of(),
+                                row.problem().orElse(""))
+                        .withSeconds(row.result().seconds()))
+                .toList();
+        RunStore store = new RunStore(report.options.directory());
+        return new CampaignReport(
+                Instant.now(),
+                new CampaignPlan(
+                        cases,
+                        Long.toString(report.options.seed()),
+                        Map.of(),
+                        List.of(
+                                "--runtime",
+                                report.options.runtime().orDefault().name())),
+                results,
+                report.rows.stream().map(FailureRun::result).collect(Collectors.toMap(RunSummary::key, store::files)),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Baseline.NONE);
+    }
+
+    private static String html(AssessmentReport report) {
+        CampaignOutcome outcome = asCampaign(report).outcome();
+        Map<String, Object> model = new HashMap<>();
+        model.put("outcome", outcome);
+        model.put("tone", tone(report.status(), report.hasDamage()));
+        model.put("headline", report.headline());
+        model.put("tested", report.tested());
+        model.put("warnings", report.warnings());
+        model.put("columns", AssessmentTable.COLUMNS);
+        model.put(
+                "rows",
+                report.rows.stream()
+                        .map(row -> row(
+                                report,
+                                row,
+                                row.failure().written().about(),
+                                tone(report.status(row), row.survival() != Status.VALID || row.hasLastingOutage())))
+                        .toList());
+        model.put("footnotes", report.footnotes());
+        model.put(
+                "advice",
+                report.advice.stream()
+                        .map(tried -> row(
+                                report,
+                                tried.after(),
+                                (tried.cures() ? "With " : "Tried in vain: ") + tried.change(),
+                                tried.cures() ? "valid" : "unknown"))
+                        .toList());
+        model.put("notes", report.configuration.notes());
+        return HtmlTemplates.render("assessment", outcome + ": " + report.headline(), model);
+    }
+
+    private static String tone(Status status, boolean damaged) {
+        return status == Status.VALID
+                ? HtmlTemplates.tone("valid", damaged)
+                : status == Status.INVALID ? "failed" : "unknown";
+    }
+
+    private static Map<String, Object> row(AssessmentReport report, FailureRun run, String about, String tone) {
+        Stream<FileLink> runReport = new RunStore(report.options.directory())
+                .files(run.result()).stream().limit(1).map(file -> FileLink.to(Path.of(file), "report"));
+        FileLink scenario = FileLink.to(report.options.directory().relativize(run.file()), "scenario");
+        return Map.of(
+                "name", run.failure().name(),
+                "about", about,
+                "tone", tone,
+                "required", report.isRequired(run),
+                "cells", AssessmentTable.cells(run),
+                "files", Stream.concat(runReport, Stream.of(scenario)).toList());
+    }
+}

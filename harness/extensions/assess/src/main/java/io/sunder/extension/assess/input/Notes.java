@@ -1,0 +1,38 @@
+package io.sunder.extension.assess.input;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Collects the ways in which the tested cluster differs from the files. Not thread-safe. */
+final class Notes {
+
+    private final Set<Note> notes = new LinkedHashSet<>();
+    private final Map<String, Set<String>> ignoredByReason = new TreeMap<>();
+
+    void assumed(String text) {
+        notes.add(new Note(Note.Kind.ASSUMED, text));
+    }
+
+    void scaled(String text) {
+        notes.add(new Note(Note.Kind.SCALED, text));
+    }
+
+    /** Adds a name to the list of those that are ignored for one reason. */
+    void ignored(String name, String reason) {
+        ignoredByReason.computeIfAbsent(reason, unused -> new TreeSet<>()).add(name);
+    }
+
+    List<Note> list() {
+        List<Note> all = new ArrayList<>(notes);
+        ignoredByReason.forEach(
+                (reason, names) -> all.add(new Note(Note.Kind.IGNORED, reason + ": " + String.join(", ", names))));
+        all.sort(Comparator.comparing(Note::kind));
+        return all;
+    }
+}

@@ -1,0 +1,108 @@
+package io.sunder.extension.assess.input;
+
+import io.sunder.harness.broker.KafkaDefinitions;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.io.yaml.SecretSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Selects the settings that are tested. All others are listed by name only, so that no class is loaded, no address is
+ * contacted and no secret is saved.
+ */
+final class SettingFilter {
+
+    private record Exclusion(String reason, Pattern names) {
+        Exclusion(String reason, String names) {
+            this(reason, Pattern.compile(names));
+        }
+    }
+
+    private static final List<Exclusion> EXCLUSIONS = List.of(
+            new Exclusion(
+                    "security",
+                    "(ssl|sasl|security|delegation|authorizer|principal|listener\\.name|super|allow\\.everyone)\\..*"),
+            new Exclusion(
+                    "addresses and names, which Sunder chooses",
+                    ".*(listeners|listener\\.names?|log\\.dirs?|\\.servers)|(client|group|group\\.instance|cluster)\\.id"
+                            + "|max\\.connections.*|controller\\.quorum\\.auto\\.join\\.enable"),
+            new Exclusion("classes", ".*(serializer|\\.classes|\\.class\\.(name|path)|\\.reporters|\\.providers)"),
+            new Exclusion(
+                    "sizes for the machine",
+                    ".*(\\.threads(\\..*)?|\\.(dedupe|load)\\.buffer\\.size)|log\\.preallocate|preallocate"),
+            new Exclusion("scaled down to one partition", "num\\.partitions"),
+            new Exclusion("tiered storage", "(log\\.)?(remote|local)\\..*"),
+            new Exclusion(
+                    "transactions", "transactional\\.id|transaction\\.(timeout\\.ms|two\\.phase\\.commit\\.enable)"),
+            new Exclusion(
+                    "settings on which the checks depend",
+                    "auto\\.offset\\.reset|(allow\\.)?auto\\.create\\.topics.*"));
+
+    private static final int MAX_NAME_LENGTH = 200;
+
+    private SettingFilter() {}
+
+    /** Returns the settings to test, and notes the others. Throws a ScenarioException if one has no usable value. */
+    static Map<String, DeclaredSetting> tested(
+            Map<String, DeclaredSetting> settings, KafkaDefinitions known, Notes notes) {
+        Map<String, DeclaredSetting> tested = new LinkedHashMap<>();
+        settings.forEach((name, setting) -> whyIgnored(name, setting, known)
+                .ifPresentOrElse(
+                        reason -> notes.ignored(printable(name, setting), reason), () -> tested.put(name, setting)));
+        return tested;
+    }
+
+    /** A line that continues a certificate or a password is read as a name, usually without a value. */
+    private static String printable(String name, DeclaredSetting setting) {
+        boolean isName = name.length() <= MAX_NAME_LENGTH
+                && name.matches("[a-z0-9_-]+(\\.[A-Za-z0-9_-]+)+|[a-z]{1,12}")
+                && !setting.value().isEmpty();
+        return isName ? name : "a malformed or empty setting";
+    }
+
+    private static Optional<String> whyIgnored(String name, DeclaredSetting setting, KafkaDefinitions known) {
+        if (ClusterSpec.isReserved(name)) {
+            return Optional.of(EXCLUSIONS.get(1).reason);
+        }
+        Optional<String> excluded = EXCLUSIONS.stream()
+                .filter(exclusion -> exclusion.names.matcher(name).matches())
+                .map(Exclusion::reason)
+                .findFirst();
+        if (excluded.isPresent()) {
+            return excluded;
+        } else if (!known.names().contains(name)) {
+            return Optional.of("not settings of Apache Kafka");
+        }
+        Map<String, String> one = Map.of(name, setting.resolved(name).value());
+        if (setting.value().isEmpty()) {
+            return Optional.of("settings without a value");
+        }
+        boolean harmless = Privilege.ofSettings("", one).isEmpty()
+                && SecretSettings.masked(one).equals(one);
+        if (!hasTypeOf(known.defaultOf(name).orElse(""), name, setting.value())) {
+            throw setting.error(
+                    name + " has a value that Kafka would reject; note that a comment needs a line of its own");
+        }
+        return harmless ? Optional.empty() : Optional.of("classes");
+    }
+
+    private static boolean hasTypeOf(String defaultValue, String name, String value) {
+        if (defaultValue.matches("-?\\d+")) {
+            return value.matches(name.equals("min.insync.replicas") ? "[1-9]\\d*" : "-?\\d+");
+        }
+        return defaultValue.matches("true|false")
+                ? value.matches("(?i)true|false")
+                : !name.equals("acks") || value.matches("all|-1|0|1");
+    }
+
+    static Map<String, String> values(Map<String, DeclaredSetting> settings) {
+        Map<String, String> values = new TreeMap<>();
+        settings.forEach((name, setting) -> values.put(name, setting.value()));
+        return values;
+    }
+}

@@ -1,0 +1,295 @@
+package io.sunder.extension.assess.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.run.plan.Privileges;
+import io.sunder.harness.scenario.Racks;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.workload.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConfigurationFilesTest {
+
+    private static final String NODE = "process.roles=broker,controller\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\n";
+
+    private static final String KAFKA = """
+            apiVersion: kafka.strimzi.io/v1
+            kind: Kafka
+            metadata: {name: shop}
+            spec:
+              kafka: {version: 4.1.0, metadataVersion: 3.9-IV0, rack: {topologyKey: zone}, config: {min.insync.replicas: 2}}
+            """;
+
+    private final List<Path> files = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private void add(String name, String text) throws IOException {
+        files.add(Files.writeString(directory.resolve(name), text));
+    }
+
+    private Configuration read() {
+        Configuration read = ConfigurationFiles.read(files, Optional.empty());
+        assertThat(ScenarioFile.parse("written", ScenarioWriter.text(read.scenario())))
+                .isEqualTo(read.scenario());
+        return read;
+    }
+
+    private static List<String> notes(Configuration configuration) {
+        return configuration.notes().stream().map(Note::text).toList();
+    }
+
+    private static String pool(String spec) {
+        return "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nspec: {" + spec + "}\n";
+    }
+
+    private static String topic(String name, String spec) {
+        return "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: " + name + "}\nspec: {" + spec
+                + "}\n";
+    }
+
+    private static String poolInZone(String zone, int replicas) {
+        return pool("roles: [broker], replicas: " + replicas + ", template: {pod: {affinity: {nodeAffinity: {"
+                + "requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: ["
+                + "{key: zone, operator: In, values: [" + zone + "]}]}]}}}}}");
+    }
+
+    @Test
+    void aJobWithTheVariablesOfANodeIsNoNode() throws IOException {
+        add("compose.yaml", """
+                x-env: &env {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: "broker,controller"}
+                services:
+                  format: {image: "apache/kafka:4.1.1", environment: *env, command: ./format.sh}
+                  kafka:
+                    image: apache/kafka:4.1.1
+                    environment: *env
+                    depends_on: {format: {condition: service_completed_successfully}}
+                """);
+
+        assertThat(read().scenario().cluster().brokers()).isEqualTo(1);
+    }
+
+    @Test
+    void strimziPoolsGiveNodesZonesAndStorage() throws IOException {
+        add("kafka.yaml", KAFKA + pool("roles: [controller], replicas: 3, storage: {type: ephemeral}"));
+        add("pools.yaml", poolInZone("east", 10) + poolInZone("west", 2));
+
+        Configuration read = read();
+
+        assertThat(read.scenario().target()).isEqualTo("kafka:4.1.0");
+        assertThat(read.scenario().cluster().features()).containsEntry("metadata.version", 21);
+        assertThat(read.scenario().cluster().controllers()).isEqualTo(3);
+        assertThat(Racks.of(read.scenario())).containsExactly("east", "west", "east", "west", "east", "east");
+        assertThat(read.ephemeral()).as("only the controllers' storage is").isFalse();
+        assertThat(notes(read)).contains("6 of 12 brokers");
+    }
+
+    @Test
+    void oneTopicIsTestedForEachKindOfReplication() throws IOException {
+        add(
+                "kafka.yaml",
+                KAFKA
+                        + pool(
+                                "roles: [broker, controller], replicas: 3, storage: {type: jbod, volumes: [{type: ephemeral}]}")
+                        + topic("a", "replicas: 3")
+                        + topic("b", "replicas: 3, partitions: 50")
+                        + topic("c", "replicas: 3, config: {min.insync.replicas: 1}")
+                        + topic("d", ""));
+
+        Configuration read = read();
+
+        assertThat(read.scenario().topics())
+                .extracting(TopicSpec::name, TopicSpec::replicationFactor)
+                .containsExactly(tuple("a", 3), tuple("c", 3), tuple("d", 1));
+        assertThat(read.ephemeral()).isTrue();
+        assertThat(notes(read)).contains("topics that are replicated like a: b");
+    }
+
+    @Test
+    void aSettingOfTheBrokersDoesNotReachTheController() throws IOException {
+        Files.writeString(directory.resolve(".env"), "MIN_ISR=2 # two copies\n");
+        add("compose.yaml", """
+                x-broker: &broker
+                  image: confluentinc/cp-kafka:${TAG:-8.1.0}
+                  environment: {KAFKA_PROCESS_ROLES: broker, KAFKA_MIN_INSYNC_REPLICAS: '${MIN_ISR}'}
+                services:
+                  controller:
+                    image: confluentinc/cp-kafka:8.1.0
+                    environment: [KAFKA_PROCESS_ROLES=controller, 'KAFKA_ADVERTISED_LISTENERS=${UNSET}']
+                  one: *broker
+                  two: {<<: *broker, hostname: two}
+                  setup:
+                    image: confluentinc/cp-kafka:8.1.0
+                    command: kafka-topics --create --topic paid --replication-factor 2 --config flush.messages=1
+                  ui: {image: kafbat/kafka-ui, environment: {KAFKA_CLUSTERS_0_NAME: local}}
+                """);
+
+        Scenario scenario = read().scenario();
+
+        assertThat(scenario.target()).isEqualTo("kafka:4.1.2");
+        assertThat(scenario.cluster().properties())
+                .containsEntry("min.insync.replicas@1", "2")
+                .containsEntry("min.insync.replicas@2", "2")
+                .doesNotContainKeys("min.insync.replicas", "min.insync.replicas@101");
+        assertThat(scenario.topics())
+                .containsExactly(new TopicSpec("paid", 1, 2, List.of(), Map.of("flush.messages", "1")));
+    }
+
+    @Test
+    void aScriptsTopicGetsTheControllersDefaultAndAnApplicationsAcksCount() throws IOException {
+        add("compose.yaml", """
+                x-broker: &broker {environment: {KAFKA_PROCESS_ROLES: broker, KAFKA_DEFAULT_REPLICATION_FACTOR: 2}}
+                services:
+                  controller: {environment: {KAFKA_PROCESS_ROLES: controller}}
+                  one: *broker
+                  two: *broker
+                  setup: {command: '$$TOOL --create --topic ${TOPIC:-paid}'}
+                  shop: {environment: {SPRING_KAFKA_PRODUCER_ACKS: 1}}
+                """);
+
+        Scenario scenario = read().scenario();
+
+        assertThat(scenario.topics()).containsExactly(new TopicSpec("paid", 1, 1, List.of(), Map.of()));
+        assertThat(scenario.workload().get(Workload.PRODUCER)).containsEntry("acks", "1");
+    }
+
+    private static final String THREE_NODES = """
+            x-node: &node {environment: {KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_DEFAULT_REPLICATION_FACTOR: 3}}
+            services:
+              one: *node
+              two: *node
+              three: *node
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            environment: {Kafka__Producer__Acks: Leader}                          | 1
+            environment: {ACKS: '1'}                                              | 1
+            environment: {JAVA_OPTS: -Dspring.kafka.producer.acks=1}              | 1
+            command: kafka-console-producer.sh --producer-property acks=0         | 0
+            environment: {ACKS: all, RACKS: '1', OPTIONS: racks=1 acks=10}        | all
+            """)
+    void weakAcksOfAnApplicationAreFound(String service, String acks) throws IOException {
+        add("compose.yaml", THREE_NODES + "  shop: {" + service + "}");
+
+        assertThat(read().scenario().workload().get(Workload.PRODUCER).getOrDefault("acks", "all"))
+                .isEqualTo(acks);
+    }
+
+    @Test
+    void anAssignmentGivesTheReplicasAndACommentCreatesNoTopic() throws IOException {
+        add("compose.yaml", THREE_NODES + """
+                  setup:
+                    command: |
+                      # kafka-topics.sh --create --topic old --replication-factor 3
+                      kafka-topics.sh --create --topic pay --replica-assignment 1,2,3
+                """);
+
+        assertThat(read().scenario().topics()).containsExactly(new TopicSpec("pay", 1, 1, List.of(), Map.of()));
+    }
+
+    @Test
+    void anOverlayIsNotDropped() throws IOException {
+        add("compose.yaml", THREE_NODES);
+        add("compose.prod.yaml", "services: {one: {environment: {KAFKA_DEFAULT_REPLICATION_FACTOR: 1}}}");
+
+        assertThatThrownBy(this::read).hasMessageContainingAll("compose.prod.yaml:1", "docker compose config");
+    }
+
+    @Test
+    void bitnamiIgnoresAVariableWithoutItsPrefix() throws IOException {
+        add("compose.yaml", """
+                services:
+                  kafka:
+                    image: bitnamilegacy/kafka:3.9.0-debian-12-r1
+                    environment: {KAFKA_CFG_PROCESS_ROLES: 'broker,controller', KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1}
+                """);
+
+        Configuration read = read();
+
+        assertThat(read.scenario().target()).isEqualTo("kafka:3.9.0");
+        assertThat(read.scenario().cluster().properties()).doesNotContainKey("log.flush.interval.messages");
+        assertThat(notes(read)).anyMatch(note -> note.endsWith("KAFKA_CFG_: KAFKA_LOG_FLUSH_INTERVAL_MESSAGES"));
+    }
+
+    @Test
+    void oneNodesFileStandsForItsQuorumAndClientsAreRecognizedByTheirSettings() throws IOException {
+        add("node.conf", NODE + "default.replication.factor = \\\n  3\n");
+        add("one.properties", "# fast\nacks=1\nrequest.timeout.ms=5000\n");
+        add("two.properties", "max.poll.records=7\nrequest.timeout.ms=9000\n");
+
+        Configuration read = read();
+
+        assertThat(read.scenario().cluster().brokers()).isEqualTo(3);
+        assertThat(read.scenario().topics().get(0).replicationFactor()).isEqualTo(3);
+        assertThat(read.scenario().workload().get(Workload.PRODUCER))
+                .isEqualTo(Map.of("acks", "1", "request.timeout.ms", "5000"));
+        assertThat(read.scenario().workload().get(Workload.CONSUMER)).containsEntry("request.timeout.ms", "9000");
+        assertThat(read.origins().get("acks")).endsWith("one.properties:2");
+    }
+
+    @Test
+    void noSecretClassOrAddressIsKept() throws IOException {
+        add("server.properties", NODE + """
+                advertised.listeners=PLAINTEXT://CANARY:9092
+                ssl.keystore.password=CANARY
+                delegation.token.secret.key=CANARY
+                listener.name.a.plain.sasl.jaas.config=Module required password="CANARY";
+                replica.selector.class=com.example.CANARY
+                group.consumer.assignors=com.example.CANARY
+                metric.reporters=CANARY
+                acme.api=CANARY
+                CANARYbase64
+                """);
+        add(
+                "producer.properties",
+                "acks=all\nbootstrap.servers=CANARY:1\ninterceptor.classes=CANARY\npartitioner.class=a.CANARY\n");
+
+        Configuration read = read();
+
+        assertThat(read.toString()).doesNotContain("CANARY");
+        assertThat(Privileges.of(read.scenario())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            a.properties | broker.id=1\\nzookeeper.connect=z:2181 | a.properties:2: this cluster uses ZooKeeper
+            a.properties | process.roles=broker,controller\\nmin.insync.replicas=${env:ISR} | a.properties:2: min.insync.replicas depends on a variable
+            a.properties | process.roles=broker,controller\\nmin.insync.replicas=2 # safe | a.properties:2: min.insync.replicas has a value that Kafka would reject
+            a.properties | process.roles=broker,controller\\ndefault.replication.factor=3 | a.properties:2: a replication factor of 3 needs as many brokers
+            a.properties | linger.ms=5\\nrequest.required.acks=1 | a.properties:2: request.required.acks is not a setting of Kafka's Java client
+            a.properties | process.roles=broker,controller\\nlog.retention.hours=7d | a.properties:2: log.retention.hours has a value
+            a.yaml | services:\\n  k: {command: 'kafka-configs --alter'} | a.yaml:2: Sunder does not follow changes
+            a.properties | acks=1 | the files describe no broker
+            a.txt | hello | a.txt:1: unknown format
+            a.yaml | replicaCount: 3 | a.yaml:1: unknown format
+            a.yaml | kind: Kafka\\nreplicas: {{ .Values.replicas }} | a.yaml:2: this is a template of Helm
+            a.yaml | apiVersion: kafka.strimzi.io/v1beta2\\nkind: Kafka\\nspec: {zookeeper: {replicas: 3}} | a.yaml:3: this cluster uses ZooKeeper
+            a.yaml | services:\\n  k: {image: 'apache/kafka:${TAG}'} | a.yaml:2: the version depends on a variable
+            a.yaml | services:\\n  k: {image: 'bitnami/kafka:3.1.2'} | a.yaml:2: Sunder cannot run Kafka 3.1.2
+            a.yaml | services:\\n  k: {image: apache/kafka, volumes: ['./server.properties:/x']} | a.yaml:2: the mounted file
+            a.yaml | services:\\n  k: {image: apache/kafka, env_file: kafka.env} | a.yaml:2: the env_file
+            a.yaml | name: a\\nworkload: {name: log, client: ./evil} | runs no program
+            """)
+    void whatCannotBeTestedIsRefusedWithItsLine(String name, String text, String error) throws IOException {
+        add(name, text.replace("\\n", "\n"));
+        assertThatThrownBy(this::read).isInstanceOf(ScenarioException.class).hasMessageContaining(error);
+    }
+}

@@ -1,0 +1,373 @@
+package io.sunder.extension.hunt;
+
+import io.sunder.extension.hunt.EpisodePlan.PlannedFault;
+import io.sunder.extension.hunt.feature.EpisodeBuilder;
+import io.sunder.extension.hunt.feature.FeatureSampler;
+import io.sunder.extension.hunt.feature.FeatureSet;
+import io.sunder.extension.hunt.template.EpisodeDraw;
+import io.sunder.extension.hunt.template.EpisodeProperty;
+import io.sunder.extension.hunt.template.EventTemplates;
+import io.sunder.extension.hunt.template.FaultTemplate;
+import io.sunder.extension.hunt.template.FaultTemplates;
+import io.sunder.harness.broker.Capability;
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.PossibleEffects;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.nemesis.Anchor;
+import io.sunder.harness.fault.nemesis.Condition;
+import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.random.FaultChain;
+import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.run.Adaptation;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.Scenario.Limits;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.workloads.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Draws the plans of a hunt, and builds their scenarios. A new plan has a random set of features, one to four short
+ * faults, and background faults that last for the whole episode. Thread-safe.
+ */
+final class EpisodeGenerator implements Episodes {
+    static final int MAX_FAULTS = 12;
+    static final String DEFAULT_TOPIC = "orders";
+    static final Duration LOAD_AFTER_LAST_HEAL = Duration.ofMillis(150);
+
+    /** The faults of a plan at normal pace start before this time. */
+    private static final int START_WINDOW_MS = EpisodePlan.MAX_START_MS / 2;
+
+    /** The faults of a plan at normal pace end by this time. */
+    private static final int END_MS = EpisodePlan.MAX_END_MS / 2;
+
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(18);
+    private static final Duration RECOVERY = Duration.ofSeconds(45);
+
+    /** Virtual time does not depend on the machine, so this limit only has to exceed the timeouts of the nodes. */
+    private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(15);
+
+    private static final Duration RECOVERY_WITH_LONG_TIMEOUTS = Duration.ofSeconds(75);
+
+    /**
+     * A broker that is unfenced before it has reported a new log directory is not elected, even as the last known
+     * leader (scenario {@code kafka-last-leader-wiped}). Only the periodic election then ends the outage, so it must
+     * occur within {@link #SIMULATED_RECOVERY}. Other episodes keep Kafka's interval, so that a missed election is
+     * found.
+     */
+    private static final Map<String, String> PERIODIC_ELECTIONS =
+            Map.of("leader.imbalance.check.interval.seconds", "5");
+
+    /** Bounds the search for features that can be combined. */
+    private static final int MAX_FEATURE_DRAWS = 20_000;
+
+    /** Bounds the search for required faults that can be combined. */
+    private static final int MAX_PLAN_DRAWS = 200;
+
+    private static final int MAX_TEMPLATES_PER_EPISODE = 6;
+
+    private final HuntSettings settings;
+    private final FeatureSampler sampler;
+
+    private final List<FaultTemplate> builtIn = new ArrayList<>(FaultTemplates.ALL);
+    private final List<CustomFault> customFaults;
+
+    /** Throws {@link UsageException} if a custom fault is invalid, or no episode can have the required features. */
+    EpisodeGenerator(HuntSettings settings) {
+        this.settings = settings;
+        boolean simulatedMachines = settings.runtime().has(Capability.SIMULATED_MACHINES);
+        sampler = new FeatureSampler(Target.parse(settings.target()), simulatedMachines, settings.features());
+        if (simulatedMachines) {
+            builtIn.addAll(FaultTemplates.SIMULATED);
+        }
+        builtIn.removeIf(template -> settings.features().excluded().contains(template.name()));
+
+        customFaults = settings.faults().stream().map(CustomFault::new).toList();
+        RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
+        FeatureSet features = firstComplete(() -> sampler.draw(draws));
+        requireRunnable(new EpisodePlan(features, List.of()), settings);
+        if (!settings.features().required().isEmpty()) {
+            draw(1, draws);
+        }
+        for (CustomFault fault : customFaults) {
+            fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
+        }
+    }
+
+    /**
+     * A simulation follows only its scenario. On processes, the executor ends the episode. A short metadata log may be
+     * deleted before any link has carried its records, and the invariants are then not checked.
+     */
+    private Limits limits(FeatureSet features) {
+        Set<EpisodeProperty> properties = sampler.properties(features);
+        boolean slow = properties.contains(EpisodeProperty.LONG_TIMEOUTS);
+        boolean mayLoseEvidence = properties.contains(EpisodeProperty.SHORT_METADATA_LOG);
+        return settings.runtime().runsInWorker()
+                ? limits(slow ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY, mayLoseEvidence)
+                        .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
+                : limits(RECOVERY, mayLoseEvidence);
+    }
+
+    private static Limits limits(Duration recovery, boolean mayLoseEvidence) {
+        return new Limits(
+                TIME_LIMIT,
+                Optional.empty(),
+                recovery,
+                10,
+                Duration.ofSeconds(1),
+                Optional.empty(),
+                Map.of(),
+                Limits.UNLIMITED_TRACE,
+                mayLoseEvidence);
+    }
+
+    /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
+    private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
+        Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
+        if (settings.runtime().runsInWorker() || scenario.needsSimulation()) {
+            Validation.require(settings.episode(scenario, List.of()));
+        }
+    }
+
+    private List<FaultTemplate> templates(FeatureSet features) {
+        Set<EpisodeProperty> properties = sampler.properties(features);
+        return Stream.concat(
+                        builtIn.stream(),
+                        customFaults.stream()
+                                .map(fault -> fault.template(
+                                        topic -> sampler.apply(features, topic).names())))
+                .filter(template -> template.appliesTo(properties))
+                .toList();
+    }
+
+    private Optional<FaultTemplate> template(PlannedFault fault, FeatureSet features) {
+        return templates(features).stream()
+                .filter(template -> template.name().equals(fault.template()))
+                .findFirst();
+    }
+
+    private FaultChain chain(PlannedFault fault, FeatureSet features, String topic) {
+        Set<EpisodeProperty> properties = sampler.properties(features);
+        EpisodeDraw draw = new EpisodeDraw(topic, properties, Clock.system().random(fault.seed(), 0));
+        FaultTemplate template = template(fault, features).orElseThrow();
+        FaultChain chain = template.chain().apply(draw);
+        return properties.contains(EpisodeProperty.EVENT_TRIGGERS) && template.backgroundPercent() == 0
+                ? EventTemplates.maybeAtEvent(chain, draw, properties)
+                : chain;
+    }
+
+    /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
+    private FeatureSet drawFeatures(long huntSeed, int episode, RandomDraws draws) {
+        if (!settings.runtime().reusesClusters()) {
+            return firstComplete(() -> sampler.draw(draws));
+        }
+        int shards = settings.shard().map(WorkShard::count).orElse(1);
+        int block = (episode - 1) / (ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER * settings.jobs() * shards);
+        RandomDraws ofBlock = new RandomDraws(Clock.system().random(huntSeed, -1 - block));
+        FeatureSet first = firstComplete(() -> sampler.draw(ofBlock));
+        return firstComplete(() -> sampler.drawOnClusterOf(first, draws));
+    }
+
+    private FeatureSet firstComplete(Supplier<Optional<FeatureSet>> candidates) {
+        return Stream.generate(candidates)
+                .limit(MAX_FEATURE_DRAWS)
+                .flatMap(Optional::stream)
+                .filter(this::isComplete)
+                .findFirst()
+                .orElseThrow(() -> new UsageException("no episode on " + settings.target()
+                        + " " + settings.runtime().qualifier().orElse("on real nodes")
+                        + " satisfies --with and --without; the target or the runtime may lack a feature, or two"
+                        + " features may exclude each other"));
+    }
+
+    /** Returns whether the features allow a short fault, and everything that the user has required. */
+    private boolean isComplete(FeatureSet features) {
+        List<FaultTemplate> templates = templates(features);
+        Set<String> names = new HashSet<>(features.names());
+        templates.forEach(template -> names.add(template.name()));
+        return names.containsAll(settings.features().required())
+                && templates.stream().anyMatch(template -> template.huntWeight() > 0);
+    }
+
+    /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
+    @Override
+    public EpisodePlan draw(int episode, RandomDraws draws) {
+        return draw(settings.seed(), episode, draws);
+    }
+
+    @Override
+    public EpisodePlan plan(long huntSeed, int episode) {
+        return draw(huntSeed, episode, Episodes.draws(huntSeed, episode));
+    }
+
+    private EpisodePlan draw(long huntSeed, int episode, RandomDraws draws) {
+        return Stream.generate(() -> drawCandidate(huntSeed, episode, draws))
+                .limit(MAX_PLAN_DRAWS)
+                .filter(this::hasRequiredTemplates)
+                .findFirst()
+                .orElseThrow(
+                        () -> new UsageException("no episode can have all fault templates of --with: a loss of data is"
+                                + " never combined with another crash, and only one chain can end an episode"));
+    }
+
+    private boolean hasRequiredTemplates(EpisodePlan plan) {
+        Set<String> names = new HashSet<>(plan.features().names());
+        plan.faults().forEach(fault -> names.add(fault.template()));
+        return names.containsAll(settings.features().required());
+    }
+
+    private EpisodePlan drawCandidate(long huntSeed, int episode, RandomDraws draws) {
+        FeatureSet features = drawFeatures(huntSeed, episode, draws);
+        // Some plans take twice as long, so that a fault can hit a node that was restarted. A group or a transaction
+        // takes fewer steps per second than replication, at a lower cost.
+        boolean coordinated = sampler.properties(features).contains(EpisodeProperty.COORDINATED);
+        int slowdown = draws.happens(coordinated ? 0.5 : 0.2) ? 2 : 1;
+        List<FaultTemplate> templates = templates(features);
+        // Background faults disturb the steps of a chain. Some plans keep only those that their features almost
+        // require.
+        int exponent = draws.happens(0.3) ? 4 : 1;
+        List<PlannedFault> faults = new ArrayList<>();
+        for (FaultTemplate template : templates) {
+            if (isRequired(template)) {
+                faults.add(0, drawFault(template, slowdown, draws));
+            } else if (draws.happens(Math.pow(template.backgroundPercent() / 100.0, exponent))) {
+                faults.add(drawFault(template, slowdown, draws));
+            }
+        }
+        // A few templates supply all short faults, so that some episodes have one kind of fault several times.
+        List<FaultTemplate> subset = Stream.generate(() -> draws.weighted(templates, FaultTemplate::huntWeight))
+                .limit(draws.generator().nextInt(MAX_TEMPLATES_PER_EPISODE) + 1L)
+                .toList();
+        int count = draws.oneOf(1, 2, 3, 4);
+        for (int i = 0; i < count; i++) {
+            faults.add(drawFault(subset.get(i % subset.size()), slowdown, draws));
+        }
+        return safePlan(features, faults);
+    }
+
+    private boolean isRequired(FaultTemplate template) {
+        return settings.features().required().contains(template.name());
+    }
+
+    private static PlannedFault drawFault(FaultTemplate template, int slowdown, RandomDraws draws) {
+        RandomGenerator random = draws.generator();
+        if (template.backgroundPercent() > 0) {
+            return new PlannedFault(0, slowdown * END_MS, template.name(), random.nextLong());
+        }
+        int startMs = Math.min(random.nextInt(START_WINDOW_MS), random.nextInt(START_WINDOW_MS));
+        int durationMs = Math.min(random.nextInt(300, 3_000), END_MS - startMs);
+        return new PlannedFault(slowdown * startMs, slowdown * durationMs, template.name(), random.nextLong());
+    }
+
+    /** Returns a plan of the faults that may be combined, preferring earlier candidates. */
+    private EpisodePlan safePlan(FeatureSet features, List<PlannedFault> candidates) {
+        List<PlannedFault> faults = new ArrayList<>();
+        for (PlannedFault fault : candidates) {
+            if (faults.size() < MAX_FAULTS && faults.stream().noneMatch(other -> conflict(fault, other, features))) {
+                faults.add(fault);
+            }
+        }
+        return new EpisodePlan(features, faults);
+    }
+
+    /**
+     * Rejects a disk fault with any other broker crash: the controller trusts no replica that crashed, and if none is
+     * left, it elects the last leader even if that leader lost data (KIP-966). Every hunt would report that. Also
+     * rejects two chains that end an episode: they would start together, and each needs an otherwise healthy cluster.
+     */
+    private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
+        FaultChain first = chain(a, features, DEFAULT_TOPIC);
+        FaultChain second = chain(b, features, DEFAULT_TOPIC);
+        List<Fault> ofSecond = faults(second, features);
+        return (first.isLast() && second.isLast())
+                || faults(first, features).stream()
+                        .anyMatch(one -> ofSecond.stream().anyMatch(other -> conflict(List.of(one, other))));
+    }
+
+    /** On combined nodes, a fault on a controller also hits a broker. */
+    private List<Fault> faults(FaultChain chain, FeatureSet features) {
+        boolean combined = sampler.properties(features).contains(EpisodeProperty.COMBINED);
+        Selector anyBroker = new Selector.ByClusterRole(Selector.ClusterRole.ANY);
+        return chain.faults().stream()
+                .map(fault -> fault.mapSelectors(nodes -> combined && nodes.isController() ? anyBroker : nodes))
+                .toList();
+    }
+
+    private static boolean conflict(List<Fault> both) {
+        return both.stream().allMatch(EpisodeGenerator::crashesBroker)
+                && both.stream().anyMatch(EpisodeGenerator::losesData);
+    }
+
+    private static boolean losesData(Fault fault) {
+        return fault.declaration().effects().include(Effect.DATA_LOSS, Effect.CORRUPTION);
+    }
+
+    private static boolean crashesBroker(Fault fault) {
+        PossibleEffects effects = fault.declaration().effects();
+        return effects.include(Effect.CRASH)
+                && effects.details(PossibleEffects.Unreachable.class)
+                        .anyMatch(down -> !down.nodes().isController());
+    }
+
+    /**
+     * Builds the scenario of a plan, adapted to the target. Its faults wait for the first acknowledgements, so that
+     * {@code sunder run} can also run it on a cold cluster.
+     *
+     * @throws ScenarioException if the target supports none of the faults
+     */
+    @Override
+    public Scenario scenario(EpisodePlan plan, String topic, long seed) {
+        List<FaultSpec> faults = schedule(plan, topic);
+        // Episodes on real nodes may share their cluster.
+        boolean electsPeriodically = !settings.runtime().hasRealNodes()
+                && faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
+        EpisodeBuilder episode = sampler.apply(plan.features(), topic);
+        Scenario scenario = new Scenario(
+                Hunt.NAME,
+                "An episode with the features "
+                        + String.join(", ", plan.features().names()) + ".",
+                settings.target(),
+                episode.cluster()
+                        .overriding(electsPeriodically ? PERIODIC_ELECTIONS : Map.of())
+                        .overriding(settings.properties()),
+                // An unreplicated topic must keep its minimum ISR of 1.
+                episode.topics().stream()
+                        .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
+                        .toList(),
+                episode.workload(),
+                limits(plan.features()),
+                seed,
+                Claim.NONE,
+                faults,
+                Optional.empty(),
+                ExpectedVerdict.VALID);
+        return Adaptation.of(scenario, change -> {});
+    }
+
+    private List<FaultSpec> schedule(EpisodePlan plan, String topic) {
+        List<FaultSpec> specs = new ArrayList<>();
+        for (int i = 0; i < plan.faults().size(); i++) {
+            PlannedFault planned = plan.faults().get(i);
+            Duration delay = Duration.ofMillis(planned.startMs());
+            Anchor.On start = new Anchor.On(new Condition.Acked(12), Duration.ZERO, delay, TIME_LIMIT);
+            var slot = new FaultChain.Slot("f" + (i + 1), start, Duration.ofMillis(planned.durationMs()));
+            specs.addAll(chain(planned, plan.features(), topic).schedule(slot));
+        }
+        return specs;
+    }
+}

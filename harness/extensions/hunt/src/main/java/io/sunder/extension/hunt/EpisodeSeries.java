@@ -1,0 +1,109 @@
+package io.sunder.extension.hunt;
+
+import io.sunder.extension.hunt.feature.FeatureChoice;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.workloads.time.Clock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The episodes of a hunt, one at a time, for comparing runtimes. The plans depend only on the seed, so they have
+ * none of the faults that need a simulation. Findings are neither saved nor shrunk. Not thread-safe.
+ */
+public final class EpisodeSeries implements AutoCloseable {
+    private static final int MAX_DRAWS = 50;
+
+    private final HuntSettings settings;
+    private final EpisodeGenerator plans;
+    private final EpisodeGenerator scenarios;
+    private final EpisodeExecutor executor;
+    private int episodes;
+
+    /**
+     * Creates a series. The first episode starts its cluster or its worker.
+     *
+     * @param directory receives temporary files
+     */
+    public EpisodeSeries(String target, long seed, ClusterRuntime runtime, Path directory, OngoingRuns runs) {
+        this.settings = settings(target, seed, runtime, directory);
+        this.plans = new EpisodeGenerator(settings(target, seed, Runtimes.named("process"), directory));
+        this.scenarios = new EpisodeGenerator(settings);
+        this.executor = runtime.reusesClusters() ? new ReusedClusterExecutor(runs) : new FreshClusterExecutor(runs);
+    }
+
+    private static HuntSettings settings(String target, long seed, ClusterRuntime runtime, Path directory) {
+        return new HuntSettings(
+                target,
+                List.of(),
+                Map.of(),
+                List.of(),
+                FeatureChoice.RANDOM,
+                Duration.ZERO,
+                1,
+                seed,
+                Baseline.NONE,
+                false,
+                directory,
+                Optional.empty(),
+                runtime);
+    }
+
+    /**
+     * Runs and checks the next episode. As in a hunt, a cluster that may be broken is replaced.
+     *
+     * @throws SunderException if the episode cannot be carried out; the series can continue
+     */
+    public Verdict next() throws InterruptedException {
+        int episode = ++episodes;
+        RunDirectory directory = RunDirectory.create(settings.directory().resolve("runs"), Hunt.NAME, Instant.now());
+        boolean suspect = true;
+        try {
+            CheckedHistory checked = executor.execute(
+                    settings.episode(scenario(episode), List.of()),
+                    directory,
+                    () -> Optional.of(scenario(episode + 1)));
+            suspect = Diagnosis.mayHaveBrokenCluster(checked.verdict());
+            return checked.verdict();
+        } finally {
+            if (suspect) {
+                executor.close();
+            }
+            directory.delete();
+        }
+    }
+
+    /** Returns the scenario of an episode: that of its first plan which the target supports. */
+    Scenario scenario(int episode) {
+        RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
+        for (int draw = 1; ; draw++) {
+            try {
+                return scenarios.scenario(
+                        plans.draw(episode, draws), EpisodeGenerator.DEFAULT_TOPIC + episode, episode);
+            } catch (ScenarioException unsupported) {
+                if (draw == MAX_DRAWS) {
+                    throw unsupported;
+                }
+            }
+        }
+    }
+
+    /** Stops the cluster. An idle worker stays. */
+    @Override
+    public void close() {
+        executor.close();
+    }
+}

@@ -1,0 +1,42 @@
+package io.sunder.extension.hunt;
+
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.random.RandomDraws;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.workloads.time.Clock;
+
+/** The source of a hunt's episodes: random features, or the user's scenario. Thread-safe. */
+sealed interface Episodes permits EpisodeGenerator, ScenarioEpisodes {
+    /** Throws {@link UsageException} or {@link ScenarioException} if no episode can run with these settings. */
+    static Episodes of(HuntSettings settings) {
+        return settings.base()
+                .<Episodes>map(base -> new ScenarioEpisodes(base, settings))
+                .orElseGet(() -> new EpisodeGenerator(settings));
+    }
+
+    /** Draws the plan of the episode with this number. */
+    EpisodePlan draw(int episode, RandomDraws draws);
+
+    /** Returns the plan of an episode of the hunt with a seed. It depends on the episode's number, so shards differ. */
+    default EpisodePlan plan(long huntSeed, int episode) {
+        return draw(episode, draws(huntSeed, episode));
+    }
+
+    static RandomDraws draws(long huntSeed, int episode) {
+        return new RandomDraws(Clock.system().random(huntSeed, episode));
+    }
+
+    /**
+     * Builds the scenario of a plan.
+     *
+     * @param topic a name that is new on the cluster, for an episode that has no topics of its own
+     * @throws ScenarioException if the target supports none of the faults
+     */
+    Scenario scenario(EpisodePlan plan, String topic, long seed);
+
+    /** Returns an episode's scenario, whose faults the shrinker has reduced, in the form in which it is run. */
+    default Scenario reduced(Scenario candidate) {
+        return candidate;
+    }
+}

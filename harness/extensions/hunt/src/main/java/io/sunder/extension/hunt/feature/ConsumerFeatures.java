@@ -1,0 +1,26 @@
+package io.sunder.extension.hunt.feature;
+
+import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+
+import java.util.List;
+
+/** The unusual settings of an episode's consumers. */
+final class ConsumerFeatures {
+    static final List<Feature> ALL = List.of(
+            Feature.of(
+                            CLIENTS,
+                            "reset-to-earliest",
+                            33,
+                            (episode, draws) -> episode.consumer("auto.offset.reset", "earliest"))
+                    .needing(PLAIN),
+            // This selects the consumer with a background thread, even if it joins no group.
+            Feature.of(
+                            CLIENTS,
+                            "async-consumer",
+                            15,
+                            (episode, draws) -> episode.consumer("group.protocol", "consumer"))
+                    .needing(PLAIN));
+
+    private ConsumerFeatures() {}
+}

@@ -1,0 +1,16 @@
+package io.sunder.extension.hunt.feature;
+
+import static io.sunder.extension.hunt.template.EpisodeProperty.EVENT_TRIGGERS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.OPAQUE_METADATA;
+
+import java.util.List;
+
+/** The ways in which an episode's faults are timed. They change neither the cluster nor the clients. */
+final class ScheduleFeatures {
+    static final List<Feature> ALL =
+            List.of(Feature.of(Feature.Scope.CLIENTS, "event-triggers", 35, (episode, draws) -> {})
+                    .excluding(OPAQUE_METADATA)
+                    .providing(EVENT_TRIGGERS));
+
+    private ScheduleFeatures() {}
+}

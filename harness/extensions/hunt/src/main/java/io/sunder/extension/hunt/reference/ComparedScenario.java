@@ -1,0 +1,127 @@
+package io.sunder.extension.hunt.reference;
+
+import io.sunder.harness.campaign.Origin;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.workloads.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** A scenario in which something was found, and its runs on both builds. Not thread-safe. */
+final class ComparedScenario {
+
+    /** The maximum number of runs on each build in one job, unless a regression is likely. */
+    private static final int MAX_RUNS_PER_JOB = 20;
+
+    /** The maximum number of runs on each build in all jobs. */
+    static final int MAX_RUNS = 60;
+
+    /** A reference that fails this often, without one verdict, cannot run the scenario. */
+    private static final int MAX_ERRORS = 3;
+
+    /** Nor can one without a conclusive run, once the build under test has had this many. */
+    private static final int MAX_INCONCLUSIVE_RUNS = 6;
+
+    /** Each scenario has its own thousand fresh seeds above this one. */
+    private static final long FIRST_SEED = 1_000_000_000L;
+
+    final String fingerprint;
+    final Origin origin;
+    final List<ComparedRun> ofBuild = new ArrayList<>();
+    final List<ComparedRun> ofReference = new ArrayList<>();
+
+    /** Whether a job is running it. */
+    boolean running;
+
+    private final RunSettings found;
+    private final RunSettings fixed;
+    private Optional<String> obstacle;
+    private int buildRunsNow;
+    private int referenceRunsNow;
+    private int errors;
+
+    /** Creates a scenario without runs, from the settings of a run that found something. */
+    ComparedScenario(Reference reference, Origin origin, RunSettings found) {
+        this.origin = origin;
+        this.found = found;
+        // Random faults are drawn from the seed, and must not change with it.
+        this.fixed = found.withRandomFaults(Clock.system());
+        this.fingerprint = reference.fingerprint(fixed);
+        this.obstacle = reference.obstacle(found);
+    }
+
+    /** Returns the settings of a run on the build under test. */
+    RunSettings withSeed(long seed) {
+        return seed == found.scenario().seed()
+                ? found
+                : fixed.withScenario(fixed.scenario().withSeed(seed), "");
+    }
+
+    /** Returns why the reference cannot run it. */
+    Optional<String> obstacle() {
+        return obstacle;
+    }
+
+    /** Returns the first fresh seed that is not among some samples. Both builds get the same seeds. */
+    long nextSeed(List<ComparedRun> samples) {
+        long first = FIRST_SEED + 1_000L * Math.floorMod(fingerprint.hashCode(), 1_000_000);
+        return LongStream.rangeClosed(first, first + samples.size())
+                .filter(seed -> samples.stream().noneMatch(sample -> sample.seed() == seed))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    Optional<ComparedRun> onReference(long seed) {
+        return ofReference.stream().filter(sample -> sample.seed() == seed).findFirst();
+    }
+
+    /** Counts a run of this job, and adds its sample. */
+    void add(boolean onReference, ComparedRun sample) {
+        (onReference ? ofReference : ofBuild).add(sample);
+        referenceRunsNow += onReference ? 1 : 0;
+        buildRunsNow += onReference ? 0 : 1;
+        if (conclusive(ofReference) == 0
+                && Math.min(ofReference.size(), conclusive(ofBuild)) >= MAX_INCONCLUSIVE_RUNS) {
+            obstacle = Optional.of("none of its " + ofReference.size() + " runs has tested anything");
+        }
+    }
+
+    private static long conclusive(List<ComparedRun> samples) {
+        return samples.stream().filter(ComparedRun::conclusive).count();
+    }
+
+    /** Counts a run that ended in a harness error. */
+    void addError(boolean onReference, String problem) {
+        referenceRunsNow += onReference ? 1 : 0;
+        buildRunsNow += onReference ? 0 : 1;
+        if (onReference && ofReference.isEmpty() && ++errors == MAX_ERRORS) {
+            obstacle = Optional.of(problem);
+        }
+    }
+
+    int runsNow() {
+        return buildRunsNow + referenceRunsNow;
+    }
+
+    boolean mayRun(boolean likelyRegression) {
+        return likelyRegression ? runsNow() < 2 * MAX_RUNS : runsNow() < 2 * MAX_RUNS_PER_JOB && !isExhausted();
+    }
+
+    /** Returns whether further jobs would hardly learn more. */
+    boolean isExhausted() {
+        return ofReference.size() >= MAX_RUNS && buildRunsNow >= MAX_RUNS_PER_JOB / 2;
+    }
+
+    RateComparison rates(ComparedCause cause, AnomalyKind anomaly) {
+        return new RateComparison(sizes(ofBuild, cause, anomaly), sizes(ofReference, cause, anomaly));
+    }
+
+    private static List<Long> sizes(List<ComparedRun> samples, ComparedCause cause, AnomalyKind anomaly) {
+        return samples.stream()
+                .filter(ComparedRun::conclusive)
+                .map(sample -> sample.size(cause, anomaly))
+                .toList();
+    }
+}

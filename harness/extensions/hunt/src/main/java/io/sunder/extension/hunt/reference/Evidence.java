@@ -1,0 +1,170 @@
+package io.sunder.extension.hunt.reference;
+
+import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What the runs so far say about a question: those of its scenario, and those of all scenarios with its cause. */
+final class Evidence {
+
+    /** A new question gets this many runs before any other gets more. */
+    private static final int FIRST_RUNS = 4;
+
+    /** Runs in other scenarios count for a finding only after this many in its own. */
+    private static final int MIN_OWN_RUNS = 2;
+
+    /** A recognized bug in this many scenarios of one job may have become more frequent. */
+    private static final int MANY_SCENARIOS = 4;
+
+    /** How soon a question needs its next run, the soonest first. */
+    enum Urgency {
+        /** A regression is likely. No share of the budget limits these runs. */
+        LIKELY,
+        /** The first runs, which show an obvious regression. */
+        FIRST,
+        UNDECIDED,
+        /** It is a recognized bug, whose rate is still being compared. */
+        PRESUMED
+    }
+
+    private record Rates(AnomalyKind anomaly, RateComparison own, RateComparison pooled) {
+        boolean either(Predicate<RateComparison> test) {
+            return test.test(own) || test.test(pooled);
+        }
+    }
+
+    private final Question question;
+    private final List<ComparedScenario> scenarios;
+
+    /** One for each anomaly of the finding, the most severe first. A regression may add an anomaly to an old bug. */
+    private final List<Rates> rates;
+
+    /** Evaluates a question with the scenarios in which its cause was found, including its own. */
+    Evidence(Question question, List<ComparedScenario> scenarios) {
+        this.question = question;
+        this.scenarios = scenarios;
+        ComparedCause cause = question.cause();
+        this.rates = question.finding.sizes().keySet().stream()
+                .map(anomaly -> new Rates(
+                        anomaly,
+                        question.scenario.rates(cause, anomaly),
+                        RateComparison.pooled(scenarios.stream()
+                                .map(each -> each.rates(cause, anomaly))
+                                .toList())))
+                .toList();
+    }
+
+    private boolean any(Predicate<RateComparison> test) {
+        return rates.stream().anyMatch(each -> each.either(test));
+    }
+
+    Kind answer() {
+        if (question.answer == Kind.REGRESSION) {
+            return Kind.REGRESSION;
+        } else if (question.isIdenticalOnReference()) {
+            return Kind.PRE_EXISTING;
+        } else if (any(RateComparison::isRegression)) {
+            return Kind.REGRESSION;
+        } else if (question.presumedOld) {
+            return any(RateComparison::isLikelyRegression) ? Kind.UNDECIDED : Kind.PRE_EXISTING;
+        } else if (question.scenario.obstacle().isPresent()) {
+            return Kind.INCOMPARABLE;
+        }
+        return isShownByReference() && isSimilar() ? Kind.PRE_EXISTING : Kind.UNDECIDED;
+    }
+
+    /** An old bug with the same cause in another scenario proves nothing: many bugs break the same invariant. */
+    private boolean isShownByReference() {
+        return rates.get(0).own.reference().hits() > 0;
+    }
+
+    private boolean isSimilar() {
+        RateComparison own = rates.get(0).own;
+        boolean likeTheOthers = own.onBuild().size() >= MIN_OWN_RUNS
+                && !own.isBuildAhead()
+                && rates.get(0).pooled.isSimilar();
+        return !any(RateComparison::isSuspicious) && (own.isSimilar() || likeTheOthers);
+    }
+
+    /** Returns how soon the question needs another run, or empty if it needs none or can get none. */
+    Optional<Urgency> urgency() {
+        boolean likely = any(RateComparison::isLikelyRegression);
+        boolean open = answer() == Kind.UNDECIDED || (question.presumedOld && isPresumptionUntested());
+        if (!open || question.scenario.obstacle().isPresent() || !question.scenario.mayRun(likely)) {
+            return Optional.empty();
+        } else if (likely) {
+            return Optional.of(Urgency.LIKELY);
+        }
+        boolean onlyOnBuild = rates.stream()
+                .anyMatch(
+                        each -> each.own.isBuildAhead() && each.own.reference().hits() == 0);
+        boolean first = question.presumedOld
+                ? scenarios.size() >= MANY_SCENARIOS
+                        && scenarios.stream()
+                                        .mapToInt(ComparedScenario::runsNow)
+                                        .sum()
+                                < MIN_OWN_RUNS
+                : (!question.carried && question.scenario.runsNow() < FIRST_RUNS) || !question.isOwnSeedTried();
+        return Optional.of(
+                first || onlyOnBuild ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.UNDECIDED);
+    }
+
+    /** Returns whether the next job should continue the question. Each is continued at least once. */
+    boolean needsAnotherJob() {
+        return question.answer == Kind.UNDECIDED
+                && (!question.carried || !question.scenario.isExhausted() || any(RateComparison::isLikelyRegression));
+    }
+
+    /** A recognized bug gets one run on each build, and more while it is frequent on the build under test. */
+    private boolean isPresumptionUntested() {
+        RateComparison own = rates.get(0).own;
+        if (answer() == Kind.REGRESSION || question.isIdenticalOnReference() || own.isSimilar()) {
+            return false;
+        }
+        return !question.isOwnSeedTried()
+                || question.scenario.ofBuild.isEmpty()
+                || own.isBuildAhead()
+                || (own.build().hits() == own.onBuild().size() && own.onBuild().size() <= MIN_OWN_RUNS);
+    }
+
+    /** Returns whether the next run should be on the reference. Earlier jobs may have given it a lead. */
+    boolean needsReference() {
+        ComparedScenario scenario = question.scenario;
+        RateComparison own = rates.get(0).own;
+        boolean onlyHitMissing = !isShownByReference() && own.isSimilar();
+        return scenario.ofReference.size() <= scenario.ofBuild.size()
+                || (!question.isOwnSeedTried() && scenario.runsNow() == 0)
+                || onlyHitMissing;
+    }
+
+    FindingAttribution attribution(String referenceName) {
+        return new FindingAttribution(answer(), question.cause().toString(), describe(referenceName));
+    }
+
+    private String describe(String referenceName) {
+        if (answer() == Kind.PRE_EXISTING && question.presumedOld) {
+            return referenceName + " has this bug";
+        } else if (question.isIdenticalOnReference()) {
+            return "the run is identical on " + referenceName;
+        } else if (question.scenario.obstacle().isPresent()) {
+            return referenceName + " cannot run the scenario: "
+                    + question.scenario.obstacle().get();
+        }
+        return describeRuns(referenceName);
+    }
+
+    /** Describes the rates of the anomaly that speaks most for a regression, or else of the most severe. */
+    String describeRuns(String referenceName) {
+        Rates shown = Stream.<Predicate<RateComparison>>of(RateComparison::isRegression, RateComparison::isSuspicious)
+                .flatMap(test -> rates.stream().filter(each -> each.either(test)))
+                .findFirst()
+                .orElse(rates.get(0));
+        String own = shown.own.describe(shown.anomaly, referenceName);
+        boolean othersAdd = shown.pooled.onBuild().size() > shown.own.onBuild().size() && !shown.own.isRegression();
+        return othersAdd ? own + "; in all its scenarios " + shown.pooled.describe(shown.anomaly, referenceName) : own;
+    }
+}

@@ -1,0 +1,65 @@
+package io.sunder.extension.hunt.reference;
+
+import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+
+/** Whether the build under test has introduced one finding of one result. Not thread-safe. */
+final class Question {
+
+    final RunKey key;
+    final ComparedScenario scenario;
+    final Finding finding;
+
+    /** The seed and the number of steps of the run that found it. */
+    final long seed;
+
+    final long steps;
+
+    /** Whether it is a recognized bug that the reference's release has. It is then accepted until the runs object. */
+    final boolean presumedOld;
+
+    /** Whether the run that found it is in the job's directory. */
+    final boolean hasRun;
+
+    /** Whether an earlier job has left it undecided. */
+    final boolean carried;
+
+    Kind answer;
+
+    Question(
+            RunSummary result,
+            ComparedScenario scenario,
+            long seed,
+            Finding finding,
+            boolean presumedOld,
+            boolean carried) {
+        this.key = result.key();
+        this.scenario = scenario;
+        this.finding = finding;
+        this.seed = seed;
+        this.steps = result.findings().compared().steps();
+        this.presumedOld = presumedOld;
+        this.carried = carried;
+        this.hasRun = result.directory().isPresent();
+        this.answer = presumedOld ? Kind.PRE_EXISTING : Kind.UNDECIDED;
+    }
+
+    ComparedCause cause() {
+        return finding.cause();
+    }
+
+    boolean isOwnSeedTried() {
+        return scenario.onReference(seed).isPresent();
+    }
+
+    /** Returns whether the reference took as many steps with the finding's own seed, and had the same violations. */
+    boolean isIdenticalOnReference() {
+        return scenario.onReference(seed)
+                .filter(sample -> steps > 0
+                        && sample.steps() == steps
+                        && finding.sizes().entrySet().stream()
+                                .allMatch(size -> sample.size(cause(), size.getKey()) == size.getValue()))
+                .isPresent();
+    }
+}

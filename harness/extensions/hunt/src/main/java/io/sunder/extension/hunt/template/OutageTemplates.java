@@ -1,0 +1,77 @@
+package io.sunder.extension.hunt.template;
+
+import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
+import static io.sunder.extension.hunt.template.EpisodeProperty.LOG_DIRS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.OLD_METADATA;
+import static io.sunder.extension.hunt.template.EpisodeProperty.QUORUM;
+import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
+import static io.sunder.extension.hunt.template.FaultTemplate.last;
+
+import io.sunder.extension.kafka.admin.RecreateTopicFault;
+import io.sunder.extension.kafka.admin.RemoveVoterFault;
+import io.sunder.extension.kafka.disk.FailLogDirFault;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.link.NetworkPartitionFault;
+import io.sunder.harness.fault.node.KillFault;
+import io.sunder.harness.fault.node.StopFault;
+import io.sunder.harness.fault.random.FaultChain;
+import io.sunder.harness.link.Cut;
+import java.util.List;
+
+/**
+ * The faults of a hunt that stay active until the rest of the cluster has recovered around them. They follow all other
+ * faults, because the heals of many need every node.
+ */
+final class OutageTemplates {
+    /** The time in which a broker notices a failed log directory, at its next checkpoint. */
+    private static final int DETECTION_MS = 600;
+
+    static final List<FaultTemplate> ALL = List.of(
+            // The excluded episodes may end with a fault that needs every broker.
+            last("broker-outage", 7, ANY, OutageTemplates::brokerOutage).excluding(LOG_DIRS, OLD_METADATA),
+            last("log-dir-outage", 30, LOG_DIRS, OutageTemplates::logDirOutage),
+            last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage).excluding(COMBINED));
+
+    private OutageTemplates() {}
+
+    /**
+     * In half of the chains, only the controller's successor can fence the broker. On combined nodes, it may be the
+     * broker's own.
+     */
+    private static FaultChain brokerOutage(EpisodeDraw d) {
+        boolean failover = !d.has(COMBINED) && d.happens(0.5);
+        FaultChain outage = FaultChain.of(
+                        failover || d.happens(0.7) ? new KillFault(d.broker) : new StopFault(d.broker))
+                .lasting(100)
+                .untilRecovered();
+        return failover
+                ? outage.and(new KillFault(d.controller))
+                        .delayed(d.oneOf(0, 400))
+                        .lasting(d.has(QUORUM) ? 1_200 : 100)
+                : outage;
+    }
+
+    /** The broker must put the replicas of a recreated topic into its other directory. */
+    private static FaultChain logDirOutage(EpisodeDraw d) {
+        FailLogDirFault.Location directory = new FailLogDirFault.Named(d.elementOf(DiskTemplates.LOG_DIR_NAMES));
+        FaultChain outage = FaultChain.of(new FailLogDirFault(d.broker, directory, false))
+                .lasting(DETECTION_MS)
+                .untilRecovered();
+        return d.has(RECREATED_TOPIC)
+                ? outage.and(new RecreateTopicFault(d.topic()))
+                        .delayed(DETECTION_MS)
+                        .lasting(100)
+                : outage;
+    }
+
+    /** The controller misses its own removal. No leader contacts it again, so it must find the leader by itself. */
+    private static FaultChain voterOutage(EpisodeDraw d) {
+        Selector voter = new Selector.ById(d.oneOf(101, 102, 103));
+        return FaultChain.of(NetworkPartitionFault.isolate(voter, new Cut(), false))
+                .lasting(1_500)
+                .and(new RemoveVoterFault(voter))
+                .lasting(1_500)
+                .untilRecovered();
+    }
+}

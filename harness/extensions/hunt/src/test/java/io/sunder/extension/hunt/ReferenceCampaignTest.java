@@ -1,0 +1,426 @@
+package io.sunder.extension.hunt;
+
+import static io.sunder.histories.verdict.AnomalyKind.DUPLICATE;
+import static io.sunder.histories.verdict.AnomalyKind.LOST_WRITE;
+import static io.sunder.histories.verdict.AnomalyKind.PREMATURE_COMMIT;
+import static io.sunder.histories.verdict.AnomalyKind.UNSAFE_TRUNCATION;
+import static io.sunder.histories.verdict.AnomalyKind.VANISHED_READ;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sunder.extension.hunt.reference.Reference;
+import io.sunder.harness.campaign.Campaign;
+import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunFindings;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.summary.CampaignOutcome;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.Provenance.Software;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs campaigns with a reference. The violations of each build are a function of the scenario and the seed. */
+class ReferenceCampaignTest {
+
+    private static final String RELEASE = "kafka:4.3.1";
+    private static final String KNOWN_BUG = "kafka-forgotten-expansion";
+    private static final Behaviour VALID = always(new ViolationGroup[0]);
+    private static final Duration RUN_TIME = Duration.ofMinutes(1);
+
+    private interface Behaviour extends Function<Scenario, List<ViolationGroup>> {}
+
+    private final List<Scenario> executed = new ArrayList<>();
+    private List<String> scenarios = List.of("name: a\ntarget: kafka:4.4.0");
+    private Optional<String> reference = Optional.of(RELEASE);
+    private String seeds = "1";
+    private String folder = "results";
+    private String cache = "cache";
+    private Set<AnomalySelector> expected = Set.of();
+    private Status withoutViolations = Status.VALID;
+    private Duration budget = TimeBudget.UNLIMITED;
+
+    @TempDir
+    private Path directory;
+
+    private static ViolationGroup in(String partition, AnomalyKind kind, long count) {
+        return new ViolationGroup(new Signature(kind, Set.of()), Map.of(partition, count));
+    }
+
+    private static Behaviour always(ViolationGroup... groups) {
+        return run -> List.of(groups);
+    }
+
+    private static Behaviour always(AnomalyKind... kinds) {
+        return run -> Stream.of(kinds).map(kind -> in("orders-0", kind, 1)).toList();
+    }
+
+    /** Shows in the campaign's own runs, and with every n-th fresh seed. */
+    private static Behaviour every(int n, Behaviour shown) {
+        return run -> run.seed() < 1_000 || run.seed() % 1_000 % n == n - 1 ? shown.apply(run) : List.of();
+    }
+
+    private static Behaviour onlyFreshSeeds(Behaviour shown) {
+        return run -> run.seed() < 1_000 ? List.of() : shown.apply(run);
+    }
+
+    private static ViolationGroup ofKnownBug() {
+        return new ViolationGroup(
+                new Signature(LOST_WRITE, Set.of(), Optional.empty(), List.of(KNOWN_BUG), Optional.empty()),
+                Map.of("orders-0", 82L));
+    }
+
+    private CampaignReport run(Behaviour onBuild, Behaviour onReference) throws InterruptedException, IOException {
+        AtomicLong nanos = new AtomicLong();
+        executed.clear();
+        RunExecutor executor = (trial, created) -> {
+            Scenario run = trial.settings().scenario();
+            executed.add(run);
+            nanos.addAndGet(RUN_TIME.toNanos());
+            boolean own =
+                    !run.target().equals(RELEASE) || !run.cluster().properties().isEmpty();
+            return result(trial, (own ? onBuild : onReference).apply(run));
+        };
+        List<String> files = new ArrayList<>();
+        for (String text : scenarios) {
+            files.add(Files.writeString(directory.resolve(files.size() + ".yaml"), text)
+                    .toString());
+        }
+        Campaign campaign = new Campaign(files, Seeds.parse(seeds), directory.resolve(folder)).budget(budget);
+        reference.ifPresent(target -> campaign.reference(new Reference(target, directory.resolve(cache))));
+        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (trial, result) -> {});
+    }
+
+    private RunSummary result(PlannedRun trial, List<ViolationGroup> groups) {
+        Software client = new Software("kafka-clients", Optional.empty(), Optional.empty());
+        Software trunk = new Software("kafka", Optional.of("4.5.0-SNAPSHOT"), Optional.empty());
+        return new RunSummary(
+                trial.key(),
+                groups.isEmpty() ? withoutViolations : Status.INVALID,
+                Status.VALID,
+                groups.stream()
+                        .collect(Collectors.toMap(
+                                group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum)),
+                RunSummary.Liveness.OK,
+                groups.isEmpty() ? "" : "violated",
+                0,
+                RunDirectory.create(trial.settings().store(), trial.key().scenario(), Instant.now())
+                        .path()
+                        .toString(),
+                List.of(),
+                Optional.of(new Provenance(
+                        "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())),
+                new RunFindings(groups, List.of(), expected, RunFindings.NONE.guarantees()));
+    }
+
+    private long runsOnReference() {
+        return executed.stream().filter(run -> run.target().equals(RELEASE)).count();
+    }
+
+    private static void expect(CampaignReport report, CampaignOutcome outcome, String... lines) {
+        String text = report.outcome() + "  " + report.headline() + "\n"
+                + String.join("\n", report.findings().lines());
+        assertThat(text).startsWith(outcome.toString());
+        Stream.of(lines).forEach(line -> assertThat(text).contains(line));
+    }
+
+    @Test
+    void aFindingThatBothBuildsHavePassesAndShowsItsSizes() throws Exception {
+        seeds = "1..2";
+        expect(
+                run(always(in("orders-0", LOST_WRITE, 7)), always(in("orders-1", VANISHED_READ, 5))),
+                CampaignOutcome.PASSED,
+                "pre-existing  lost-write in orders: 6 of 6 on your build (7 lost-write), 6 of 6 on kafka:4.3.1 (5 lost-write)");
+        assertThat(directory.resolve("results/runs/a").toFile().list()).hasSize(2);
+        assertThat(executed).as("both seeds share one comparison").hasSize(2 + 2 * 6);
+    }
+
+    @Test
+    void aRegressionInEveryRunIsNamedOnceAfterTwelveRunsOfWhichTheFirstHasItsSeed() throws Exception {
+        CampaignReport report = run(always(LOST_WRITE, DUPLICATE, PREMATURE_COMMIT), VALID);
+
+        expect(report, CampaignOutcome.FAILED, "FAILED  regression: premature-commit in orders;");
+        assertThat(report.results().get(0).findings().attributions()).hasSize(1);
+        assertThat(executed).hasSize(1 + 12);
+        assertThat(executed.get(1)).extracting(Scenario::target, Scenario::seed).containsExactly(RELEASE, 1L);
+    }
+
+    @Test
+    void anOldBugDoesNotHideAnotherAnomalyInItsPartition() throws Exception {
+        expect(run(always(LOST_WRITE, DUPLICATE), always(LOST_WRITE)), CampaignOutcome.FAILED, "(1 duplicate), 0 of 6");
+    }
+
+    @Test
+    void anOldFaultyStepDoesNotHideThatItNowLosesRecords() throws Exception {
+        expect(
+                run(always(LOST_WRITE, PREMATURE_COMMIT), always(PREMATURE_COMMIT)),
+                CampaignOutcome.FAILED,
+                "(1 lost-write), 0 of 6");
+    }
+
+    @Test
+    void theSameAnomalyAfterAnotherFaultyStepOrNoneIsARegression() throws Exception {
+        Behaviour old = always(LOST_WRITE, UNSAFE_TRUNCATION);
+        expect(
+                run(always(LOST_WRITE, PREMATURE_COMMIT), old),
+                CampaignOutcome.FAILED,
+                "regression: premature-commit in orders");
+        folder = "other";
+        expect(run(always(LOST_WRITE), old), CampaignOutcome.FAILED, "regression: lost-write in orders");
+    }
+
+    @Test
+    void theFaultyStepOfOnePartitionDoesNotExplainTheLossInAnother() throws Exception {
+        ViolationGroup both = in("orders-0", LOST_WRITE, 1).withCounts(Map.of("orders-0", 1L, "orders-1", 1L));
+        expect(
+                run(always(both, in("orders-0", PREMATURE_COMMIT, 1)), always(LOST_WRITE, PREMATURE_COMMIT)),
+                CampaignOutcome.FAILED,
+                "regression: lost-write in orders");
+    }
+
+    @Test
+    void aLossInAnotherTopicIsARegression() throws Exception {
+        ViolationGroup old = in("metrics-0", LOST_WRITE, 3);
+        expect(
+                run(always(old.withCounts(Map.of("metrics-0", 3L, "payments-0", 3L))), always(old)),
+                CampaignOutcome.FAILED,
+                "regression: lost-write in payments;");
+    }
+
+    @Test
+    void aLossThatTheContractForbidsIsNotOneThatOnlyAClaimForbids() throws Exception {
+        ViolationGroup forbidden = in("orders-0", LOST_WRITE, 3);
+        ViolationGroup claimed = new ViolationGroup(forbidden.signature(), true, forbidden.counts(), Optional.empty());
+        expect(
+                run(always(claimed, forbidden), always(claimed)),
+                CampaignOutcome.FAILED,
+                "regression: lost-write in orders;");
+    }
+
+    @Test
+    void aMuchLargerLossIsARegression() throws Exception {
+        expect(
+                run(always(in("orders-0", LOST_WRITE, 69)), always(in("orders-0", LOST_WRITE, 3))),
+                CampaignOutcome.FAILED,
+                "6 of 6 on your build (69 lost-write), 6 of 6 on kafka:4.3.1 (3 lost-write)");
+    }
+
+    @Test
+    void anotherFindingInTheRunsOfTheComparisonBecomesACase() throws Exception {
+        ViolationGroup old = in("orders-0", DUPLICATE, 1);
+        CampaignReport report =
+                run(run -> run.seed() == 1 ? List.of(old) : List.of(old, in("orders-1", LOST_WRITE, 1)), always(old));
+
+        expect(report, CampaignOutcome.FAILED, "regression: lost-write in orders;", "2 runs");
+        assertThat(Path.of(report.unexpected().get(0).runPath())).exists();
+    }
+
+    @Test
+    void aWorseAnomalyOfTheSameCauseInTheRunsOfTheComparisonBecomesACase() throws Exception {
+        Behaviour old = always(PREMATURE_COMMIT);
+        expect(
+                run(run -> (run.seed() == 1 ? old : always(LOST_WRITE, PREMATURE_COMMIT)).apply(run), old),
+                CampaignOutcome.FAILED,
+                "(1 lost-write), 0 of 6");
+    }
+
+    @Test
+    void anExpectedAnomalyDoesNotVouchForAnotherOfItsCause() throws Exception {
+        expected = Set.of(LOST_WRITE);
+        Behaviour old = always(LOST_WRITE);
+        expect(
+                run(run -> (run.seed() == 1 ? always(LOST_WRITE, DUPLICATE) : old).apply(run), old),
+                CampaignOutcome.UNDECIDED);
+    }
+
+    @Test
+    void anUndecidedFindingOutlastsAPassOfItsSeedAndAJobForAnotherBuild() throws Exception {
+        expect(run(every(1_000, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED);
+
+        List<String> own = scenarios;
+        scenarios = List.of("name: a\ntarget: kafka:4.2.0");
+        folder = "other";
+        expect(run(always(DUPLICATE), VALID), CampaignOutcome.FAILED);
+
+        scenarios = own;
+        folder = "next";
+        expect(run(VALID, VALID), CampaignOutcome.UNDECIDED, "lost-write in orders");
+    }
+
+    @Test
+    void aResumedCampaignComparesItsUndecidedFindingsWithoutTheCache() throws Exception {
+        budget = RUN_TIME.multipliedBy(2);
+        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.UNDECIDED);
+
+        cache = "empty";
+        budget = TimeBudget.UNLIMITED;
+        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "regression");
+    }
+
+    @Test
+    void aFindingFailsIfNoRunOfTheReferenceTestsAnything() throws Exception {
+        withoutViolations = Status.UNKNOWN;
+        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "none of its 6 runs has tested anything");
+    }
+
+    @Test
+    void aRareRegressionShowsInTheRunsOfSeveralScenarios() throws Exception {
+        expect(run(every(7, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED, "1 of 10 on your build");
+        folder = "other";
+        scenarios =
+                Stream.of("b", "c", "d", "e", "f").map(name -> "name: " + name).toList();
+        expect(run(every(7, always(LOST_WRITE)), VALID), CampaignOutcome.FAILED, "in all its scenarios");
+    }
+
+    @Test
+    void anOldBugInAnotherScenarioDoesNotAcceptAFinding() throws Exception {
+        scenarios = List.of("name: old", "name: new");
+        CampaignReport report = run(
+                run -> (run.name().equals("old") ? always(LOST_WRITE) : every(1_000, always(LOST_WRITE))).apply(run),
+                run -> (run.name().equals("old") ? always(LOST_WRITE) : VALID).apply(run));
+
+        expect(
+                report,
+                CampaignOutcome.UNDECIDED,
+                "UNDECIDED  the reference may or may not have lost-write in orders; 2 runs: 1 as expected, 1 undecided");
+        assertThat(directory.resolve("results/outcome.txt")).hasContent("undecided");
+    }
+
+    @Test
+    void theNextNightContinuesAnUndecidedFindingWithoutRepeatingARun() throws Exception {
+        Behaviour once = run -> run.seed() == 1 ? always(LOST_WRITE).apply(run) : List.of();
+        Behaviour rare = onlyFreshSeeds(every(35, always(LOST_WRITE)));
+        expect(run(once, rare), CampaignOutcome.UNDECIDED);
+        List<Scenario> first = List.copyOf(executed);
+
+        seeds = "2";
+        folder = "next";
+        expect(run(once, rare), CampaignOutcome.PASSED, "pre-existing  lost-write in orders");
+        assertThat(executed).doesNotContainAnyElementsOf(first);
+    }
+
+    @Test
+    void aRegressionFailsTheNextNightAlthoughItsOwnRunsPass() throws Exception {
+        Behaviour exceptNextNight =
+                run -> run.seed() == 2 ? List.of() : always(LOST_WRITE).apply(run);
+        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+
+        seeds = "2";
+        folder = "next";
+        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+    }
+
+    @Test
+    void aChangedBuildIsRunAgainButTheReferenceIsNot() throws Exception {
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), CampaignOutcome.PASSED);
+
+        folder = "next";
+        scenarios = List.of("name: a\ntarget: kafka:4.2.0");
+        expect(run(always(in("orders-0", LOST_WRITE, 50)), always(LOST_WRITE)), CampaignOutcome.FAILED, "regression");
+        assertThat(runsOnReference()).isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    void comparisonsTakeAQuarterOfTheBudgetUntilARegressionIsLikely() throws Exception {
+        budget = RUN_TIME.multipliedBy(4 * 6);
+        expect(run(every(1_000, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED);
+        assertThat(executed).hasSize(1 + 6);
+
+        folder = "other";
+        scenarios = List.of("name: b");
+        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED);
+    }
+
+    @Test
+    void aRecognizedBugOfTheReferenceIsAcceptedAfterOneRunOnEachBuild() throws Exception {
+        expect(run(every(1_000, always(ofKnownBug())), VALID), CampaignOutcome.PASSED, "kafka:4.3.1 has this bug");
+        assertThat(executed).hasSize(1 + 2);
+    }
+
+    @Test
+    void recognizedBugsLeaveTheBudgetToAnUnknownFinding() throws Exception {
+        scenarios = Stream.of("a", "b", "c", "d", "unknown")
+                .map(name -> "name: " + name + "\ntarget: kafka:4.4.0")
+                .toList();
+        budget = RUN_TIME.multipliedBy(20);
+        Behaviour findings = run -> List.of(
+                run.name().equals("unknown")
+                        ? in("orders-0", DUPLICATE, 1)
+                        : new ViolationGroup(ofKnownBug().signature(), Map.of(run.name() + "-0", 82L)));
+
+        run(findings, findings);
+
+        assertThat(executed).filteredOn(run -> run.name().equals("unknown")).hasSizeGreaterThanOrEqualTo(1 + 4);
+    }
+
+    @Test
+    void aRecognizedBugThatIsMuchMoreFrequentIsARegression() throws Exception {
+        expect(
+                run(always(ofKnownBug()), onlyFreshSeeds(every(20, always(ofKnownBug())))),
+                CampaignOutcome.FAILED,
+                "regression: cause of " + KNOWN_BUG);
+    }
+
+    @Test
+    void aFindingFailsIfTheReferenceCannotRunItsScenario() throws Exception {
+        CampaignReport report = run(always(LOST_WRITE), run -> {
+            throw new ScenarioException("a", "share groups are not supported");
+        });
+
+        expect(
+                report,
+                CampaignOutcome.FAILED,
+                "FAILED  a seed 1 has 1 lost-write in orders-0",
+                "kafka:4.3.1 cannot run the scenario",
+                "share groups");
+    }
+
+    @Test
+    void theReferenceRunsWithoutThePlantedDefect() throws Exception {
+        scenarios = List.of("name: a\ntarget: kafka:4.3.1\nproperties: {sunder.defect: x}");
+        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "regression");
+    }
+
+    @Test
+    void aBuildIsNotComparedWithItself() {
+        reference = Optional.of("kafka");
+        assertThatThrownBy(() -> run(VALID, VALID))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("both the reference and the build under test");
+    }
+
+    @Test
+    void resultsThatAReferenceHasPassedDoNotCountWithoutIt() throws Exception {
+        run(always(LOST_WRITE), always(LOST_WRITE));
+        reference = Optional.empty();
+        assertThatThrownBy(() -> run(VALID, VALID)).isInstanceOf(UsageException.class);
+    }
+}

@@ -1,0 +1,102 @@
+package io.sunder.extension.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.sunder.extension.hunt.feature.FeatureChoice;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.shrink.ShrinkTask;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.Defaults;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.simulator.SimulatorJdk;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A simulated hunt finds a planted defect and shrinks it. Results end the hunt, so the machine's speed is irrelevant.
+ */
+@Tag("ci")
+class SimulatedHuntIT {
+    private static final long SEED = 1;
+    private static final int MAX_EPISODES = 10;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theShrunkScenarioIsSmallerAndStillShowsTheFinding() throws IOException, InterruptedException {
+        assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
+
+        Path finding = huntUntilShrunk();
+
+        SavedRun episode = SavedRun.open(finding.toString(), folder);
+        Scenario original = new ShrinkTask(episode, AnomalyKind.LOST_WRITE, false, 1, 1).original();
+        String text = Files.readString(finding.resolve(Hunt.SHRUNK));
+        Scenario shrunk = ScenarioFile.parse(Hunt.SHRUNK, text);
+        assertThat(shrunk.faults()).as(text).hasSizeLessThan(original.faults().size());
+        assertThat(shrunk.partitions())
+                .as(text)
+                .hasSizeLessThan(original.partitions().size());
+        assertThat(shrunk.cluster().defaults()).as(text).isEqualTo(Defaults.KAFKA);
+        assertThat(text).contains("# non-default settings in the scenario: ", "auto.create.topics.enable=false");
+
+        ParallelRunner runner = new ParallelRunner(new OngoingRuns());
+        RunSummary again = runner.sample(episode.trial(shrunk, folder.resolve("again")), runner.executor())
+                .orElseThrow();
+        assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
+    }
+
+    /** Returns the directory of the first finding. Ends the hunt before it confirms that finding on processes. */
+    private Path huntUntilShrunk() throws IOException, InterruptedException {
+        HuntSettings settings = new HuntSettings(
+                "target-broker",
+                // Not a defect that stalls a producer: each trial would wait for its delivery timeout.
+                List.of("RP-3003"),
+                Map.of(),
+                List.of(),
+                new FeatureChoice(Set.of("log", "fast-elections", "many-lags"), Set.of()),
+                Duration.ofDays(1),
+                1,
+                SEED,
+                Baseline.NONE,
+                false,
+                folder.resolve("hunt"),
+                Optional.empty(),
+                Runtimes.named("simulation"));
+        List<RunSummary> results = new CopyOnWriteArrayList<>();
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        try (Console console = new Console(discarded, false, false, 200);
+                Hunt hunt = Hunt.open(settings, new OngoingRuns(), console)) {
+            hunt.run(() -> shrunkRun(results).isPresent() || results.size() >= MAX_EPISODES, results::add);
+        }
+        return shrunkRun(results).orElseThrow(() -> new AssertionError("nothing was found and shrunk: " + results));
+    }
+
+    private static Optional<Path> shrunkRun(List<RunSummary> results) {
+        return results.stream()
+                .map(result -> Path.of(result.runPath()))
+                .filter(run -> Files.exists(run.resolve(Hunt.SHRUNK)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,163 @@
+package io.sunder.harness.report;
+
+import static io.sunder.harness.report.ReportSeries.ms;
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
+import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.diagnosis.AffectedVersions;
+import io.sunder.harness.diagnosis.Fact;
+import io.sunder.harness.diagnosis.KnownBug;
+import io.sunder.harness.diagnosis.Recognizers;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Provenance;
+import io.sunder.histories.verdict.CleanupText;
+import io.sunder.histories.verdict.ClientCoverage;
+import io.sunder.histories.verdict.Extent;
+import io.sunder.histories.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The top of the HTML report: what was run, the verdict's first line, and how it came about.
+ *
+ * @param tone the name of the colour in page.css, which is amber for a loss or duplicates that are allowed
+ * @param claim what was demanded beyond the settings; empty if nothing
+ * @param reasons the verdict's reasons, except for the elections and truncations, which the report lists with links
+ * @param cause the first faulty step, if there is one
+ * @param facts short texts such as the target and the seed
+ * @param coverage which writes of the user's own clients were checked, and which were not
+ * @param removals the offsets that added server logs show to be lost
+ * @param onlyLogs whether there are server logs, and no history
+ */
+record ReportSummary(
+        String name,
+        String tone,
+        String heading,
+        String claim,
+        List<String> reasons,
+        List<CauseView> cause,
+        List<String> facts,
+        List<String> coverage,
+        List<MechanismView> mechanisms,
+        List<String> removals,
+        boolean onlyLogs) {
+    /** The place of a broken invariant. The time is in milliseconds. */
+    record CauseView(String kind, double at, String when) {}
+
+    /** The violations that share a mechanism, and the known bug that explains them. */
+    record MechanismView(String violations, List<String> tickets, List<String> facts) {}
+
+    private static final int MAX_REMOVALS = 10;
+
+    static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, BrokerLogs logs) {
+        boolean onlyLogs = verdict.events() == 0 && logs.start().isPresent();
+        List<String> steps = verdict.leading().stream()
+                .flatMap(found -> found.extents().stream().limit(1))
+                .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
+                .toList();
+        Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
+        List<String> reasons = Stream.concat(verdict.reasons().stream(), clientLoss)
+                .filter(reason -> !steps.contains(reason))
+                .distinct()
+                .map(ReportSummary::sentence)
+                .toList();
+        List<CauseView> cause = verdict.cause().stream()
+                .flatMap(found -> found.example().step().stream()
+                        .map(step -> new CauseView(
+                                found.kind().json(), ms(step.timeNanos()), Extent.seconds(step.timeNanos()))))
+                .toList();
+        return new ReportSummary(
+                index.header()
+                        .map(HistoryHeader::run)
+                        .filter(run -> !run.isEmpty())
+                        .orElse(verdict.history()),
+                HtmlTemplates.tone(
+                        verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
+                sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
+                String.join(", ", verdict.claim().words()),
+                reasons,
+                cause,
+                facts(verdict, index),
+                verdict.clients().stream()
+                        .flatMap(clients -> Stream.concat(
+                                Stream.of(sentence(clients.headline())),
+                                clients.limits().stream().map(limit -> "Not checked: " + limit)))
+                        .toList(),
+                mechanisms(verdict, signatures),
+                logs.removals().stream()
+                        .limit(MAX_REMOVALS)
+                        .map(removal -> sentence(removal.describe()) + ". That was " + removal.describeCircumstances())
+                        .toList(),
+                onlyLogs);
+    }
+
+    /** Capitalizes the first word, unless it is a name such as {@code orders-0}. */
+    private static String sentence(String text) {
+        return text.matches("(?s)[a-z]+ .*") ? Character.toUpperCase(text.charAt(0)) + text.substring(1) : text;
+    }
+
+    private static List<String> facts(Verdict verdict, HistoryIndex index) {
+        List<String> facts = new ArrayList<>();
+        index.header().filter(header -> !header.target().isEmpty()).ifPresent(header -> {
+            facts.add(verdict.provenance()
+                    .map(Provenance::broker)
+                    .flatMap(broker -> broker.version().map(version -> broker.name() + " " + version))
+                    .orElse(header.target()));
+            facts.add("seed " + header.seed());
+        });
+        verdict.provenance().filter(Provenance::simulated).ifPresent(tested -> facts.add("simulated"));
+        if (index.times().advances()) {
+            facts.add(Extent.seconds(index.times().lastTime()));
+        }
+        facts.add(counted(verdict.events(), "event"));
+        verdict.application().ifPresent(application -> facts.add(application.describe()));
+        verdict.application().ifPresent(application -> facts.addAll(application.notes()));
+        verdict.guarantees().settings().describe().ifPresent(facts::add);
+        facts.addAll(CleanupText.lines(verdict));
+        return facts;
+    }
+
+    private static List<MechanismView> mechanisms(Verdict verdict, List<ViolationGroup> signatures) {
+        Map<List<List<String>>, String> violations = signatures.stream()
+                .filter(group -> !group.signature().mechanism().isEmpty()
+                        || !group.signature().bugs().isEmpty())
+                .collect(Collectors.groupingBy(
+                        group -> List.of(
+                                ticket(group.signature(), verdict).stream().toList(),
+                                Stream.concat(
+                                                Recognizers.bugs().stream()
+                                                        .filter(bug -> group.signature()
+                                                                .bugs()
+                                                                .contains(bug.ticket()))
+                                                        .map(bug -> bug.about().replaceFirst("\\.$", "")),
+                                                group.signature().mechanism().stream()
+                                                        .sorted()
+                                                        .map(Fact::description))
+                                        .toList()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(group -> group.describe(), Collectors.joining(", "))));
+        return violations.entrySet().stream()
+                .map(entry -> new MechanismView(
+                        entry.getValue(), entry.getKey().get(0), entry.getKey().get(1)))
+                .toList();
+    }
+
+    /** Returns the bugs that cover a violation and affect the tested release, as in {@code KAFKA-17754 or KAFKA-20734}. */
+    private static Optional<String> ticket(Signature signature, Verdict verdict) {
+        return verdict.provenance()
+                .flatMap(tested -> Recognizers.bugs().stream()
+                        .filter(bug -> signature.bugs().contains(bug.ticket()))
+                        .filter(bug -> AffectedVersions.include(bug.affectedVersions(), signature, tested))
+                        .map(KnownBug::ticket)
+                        .distinct()
+                        .reduce((one, other) -> one + " or " + other));
+    }
+}

@@ -1,0 +1,101 @@
+package io.sunder.harness.runner;
+
+import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.io.files.AtomicFile;
+import io.sunder.harness.report.ReportPreparation;
+import io.sunder.harness.report.RunReport;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.read.HistorySource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** Locates and writes the HTML report of a history, which may or may not be in a run directory. */
+public final class ReportFile {
+    private ReportFile() {}
+
+    /** Returns the run directory that contains a history, if any. */
+    private static Optional<RunDirectory> runOf(Path history) {
+        return Optional.of(RunDirectory.of(history.resolveSibling("")))
+                .filter(run ->
+                        run.history().endsWith(String.valueOf(history.getFileName())) && Files.exists(run.scenario()));
+    }
+
+    /** Returns the default path of a history's report. */
+    public static Path of(Path history) {
+        return runOf(history).map(RunDirectory::report).orElse(Path.of(history + ".html"));
+    }
+
+    /** Returns the existing report of a run. Any other history may have changed, so its report is written again. */
+    public static Path upToDate(Path history) {
+        Path report = of(history);
+        return Files.exists(report) && runOf(history).isPresent() ? report : write(history, report);
+    }
+
+    /** Checks a history, writes its report, and returns the report's path. */
+    public static Path write(Path history, Path report) {
+        return write(history, Claim.NONE, List.of(), report);
+    }
+
+    /**
+     * Like {@link #write(Path, Path)}, with a claim in addition to that of the history, and with server logs whose
+     * timestamps are in the local zone unless they name one.
+     */
+    public static Path write(Path history, Claim claim, List<Path> brokerLogs, Path report) {
+        if (Files.exists(history) && !Files.isRegularFile(history)) {
+            throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
+        }
+        ReportPreparation preparation = new ReportPreparation();
+        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).claiming(claim), preparation);
+        BrokerLogs logs = brokerLogs.isEmpty()
+                ? BrokerLogs.NONE
+                : BrokerLogs.read(
+                        brokerLogs.stream().map(HistorySource::of).toList(),
+                        checked.history()
+                                .header()
+                                .flatMap(HistoryHeader::started)
+                                .or(() -> HistoryImport.started(HistorySource.of(history))),
+                        ZoneId.systemDefault());
+        return write(checked, preparation, history, logs, report);
+    }
+
+    /** Writes the report of server logs for which there is no history, and returns its path. */
+    public static Path write(BrokerLogs logs, Path report) {
+        return RunException.wrapIo(report + " cannot be written", () -> {
+            Path empty = Files.createTempFile("sunder-", ".jsonl");
+            try {
+                Files.writeString(empty, "{\"format\":\"sunder-history/1\",\"run\":\"broker logs\"}\n");
+                ReportPreparation preparation = new ReportPreparation();
+                return write(
+                        HistoryCheck.examine(HistorySource.of(empty), preparation), preparation, empty, logs, report);
+            } finally {
+                Files.delete(empty);
+            }
+        });
+    }
+
+    private static Path write(
+            CheckedHistory checked, ReportPreparation preparation, Path history, BrokerLogs logs, Path report) {
+        return RunException.wrapIo(report + " cannot be written", () -> {
+            if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
+                throw new HistoryException(
+                        report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
+            }
+            Path directory = report.toAbsolutePath().resolveSibling("");
+            AtomicFile.write(
+                    report,
+                    RunReport.of(
+                            checked, preparation, history, runOf(history).map(RunDirectory::path), logs, directory));
+            return report.toRealPath();
+        });
+    }
+}

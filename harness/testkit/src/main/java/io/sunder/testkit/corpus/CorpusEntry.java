@@ -1,0 +1,71 @@
+package io.sunder.testkit.corpus;
+
+import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.testkit.mutant.Mutant;
+import io.sunder.workloads.workload.Workload;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A run of the corpus.
+ *
+ * @param name its directory, and its row in the table
+ * @param text the YAML of its scenario
+ * @param defect the mutant or planted defect that is switched on
+ */
+public record CorpusEntry(String name, String text, Optional<String> defect) {
+    /** Returns a case for each library scenario, each planted defect with a scenario, and each mutant. */
+    public static List<CorpusEntry> all() {
+        List<CorpusEntry> cases = new ArrayList<>();
+        for (String name : ScenarioLibrary.names()) {
+            cases.add(new CorpusEntry(name, ScenarioLibrary.text(name).orElseThrow(), Optional.empty()));
+        }
+        DefectCatalogue.ofBuiltInBroker()
+                .defects()
+                .forEach(planted ->
+                        planted.scenarioText().ifPresent(text -> cases.add(with("planted-", planted.id(), text))));
+        Mutant.all().forEach(mutant -> cases.add(with("mutant-", mutant.name(), mutant.scenarioText())));
+        return cases;
+    }
+
+    private static CorpusEntry with(String prefix, String defect, String text) {
+        return new CorpusEntry(prefix + defect.toLowerCase(Locale.ROOT), text, Optional.of(defect));
+    }
+
+    /** Returns the runtime of a scenario: a simulation, unless its client is a separate program. */
+    public static ClusterRuntime runtimeOf(Scenario scenario) {
+        boolean builtInClient = scenario.workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
+        return builtInClient ? Runtimes.forExactReplay() : Runtimes.byDefault();
+    }
+
+    /** Returns the trial. Its text has no comments, so that it changes only if the run does. */
+    PlannedRun trial(Path store) {
+        List<String> defects = defect.stream().toList();
+        Scenario written = ScenarioFile.parse(name, text, cluster -> DefectCatalogue.plant(cluster, defects));
+        Scenario scenario = defects.isEmpty() ? written : written.withTarget(DefectCatalogue.targetWith(defects));
+        RunSettings settings = new RunSettings(
+                scenario,
+                ScenarioWriter.text(scenario),
+                store,
+                new LinkEngine.Embedded(),
+                RunSettings.DEFAULT_READY_TIMEOUT,
+                runtimeOf(scenario),
+                ImageSettings.none());
+        return new PlannedRun(new RunKey(name, scenario.seed()), settings).withFollowUp(FollowUp.REPORT);
+    }
+}

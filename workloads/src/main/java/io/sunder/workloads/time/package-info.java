@@ -1,0 +1,3 @@
+/** The source of time and randomness, which is passed to everything that needs either. */
+@org.jspecify.annotations.NullMarked
+package io.sunder.workloads.time;
