@@ -22,6 +22,11 @@
       <groupId>io.sunder</groupId>
       <artifactId>sunder-junit-core</artifactId>
     </dependency>
+    <!-- Overrides the test scope that every module inherits, which would leave it out of the jar. -->
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+    </dependency>
     <!-- The jar has no dependencies, so that it changes no version of the user. Only containers need these two. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
