@@ -31,7 +31,7 @@ class ControlRunsIT {
 
     @BeforeEach
     void requireProcessesOrContainers() {
-        RealNodes.assumeAvailable();
+        RealNodes.require();
     }
 
     private static void assertFound(JsonNode verdict, String anomaly, String anomalyClass) {
@@ -54,24 +54,35 @@ class ControlRunsIT {
 
     @Tag("verify")
     @Test
-    void aPlantedDefectIsFound() throws IOException, InterruptedException {
-        // With this defect, every retry of an appended batch is stored twice, so finding it needs no particular timing.
-        Files.writeString(folder.resolve("retry.yaml"), """
-                name: retry
+    void aLostWriteIsFound() throws IOException, InterruptedException {
+        // Writes wait for a stalled follower until their leader is deposed. With this defect, it then acknowledges
+        // them. The timeouts outlast the faults, so that the writes are neither retried nor committed first.
+        Files.writeString(folder.resolve("deposed.yaml"), """
+                name: deposed
                 target: target-broker
-                brokers: 1
-                topics: [{name: orders, replication-factor: 1}]
-                workload: {name: log, producers: 1, consumers: 1, rate: 50, producer: {request.timeout.ms: 1000}}
+                brokers: 2
+                topics: [{name: orders, partitions: 1, replication-factor: 2, config: {min.insync.replicas: 2}}]
+                properties: {replica.lag.time.max.ms: 30000, replica.socket.timeout.ms: 30000}
+                workload:
+                  name: log
+                  producers: 2
+                  in-flight: 16
+                  consumers: 1
+                  rate: 50
+                  producer: {request.timeout.ms: 20000, delivery.timeout.ms: 30000}
                 min-acknowledged: 10
                 time-limit: 60s
                 after-last-heal: 500ms
                 faults:
-                  - {when: {acked: 10}, drop: {link: client-to-1, api: Produce, message: response, count: 1}, for: 2s}
+                  - {when: {acked: 10}, stall: {from: followers(orders-0), to: leader(orders-0)}, for: 8s}
+                  - when: {acked: 10}
+                    hold: {from: leader(orders-0), to: controller, api: BrokerHeartbeat, message: request, count: all}
+                    for: 8s
                 """);
 
-        Ended ended = SunderProcess.run(folder, LIMIT, "run", "retry.yaml", "--defect=RP-3039", SLOW_START);
+        Ended ended = SunderProcess.run(folder, LIMIT, "run", "deposed.yaml", "--defect=RP-3003", SLOW_START);
         assertEquals(ExitCode.INVALID, ended.exitCode(), ended.output());
-        assertFound(verdict(), "duplicate", "violation");
+        assertFound(verdict(), "lost-write", "violation");
     }
 
     @Tag("verify")
