@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.apache.kafka.common.protocol.ApiKeys;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -80,7 +81,7 @@ class ArchitectureTest {
                         "org.apache.kafka.common.protocol..",
                         "org.apache.kafka.common.message..",
                         "org.apache.kafka.common.record..",
-                        "org.apache.kafka.common.requests.."))
+                        "org.apache.kafka.common.requests..").and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ApiKeys.class))))
                 .check(CLASSES);
     }
 

@@ -16,10 +16,18 @@ final class MainClasses {
             "target-broker",
             "harness/node",
             "harness/proxy",
-            "harness/simulator",
             "harness/core",
+            "harness/report",
+            "harness/campaign",
             "harness/cli",
             "harness/junit",
+            "harness/extensions/kafka-faults",
+            "harness/extensions/simulation",
+            "harness/extensions/simulation/simulator",
+            "harness/extensions/known-bugs",
+            "harness/extensions/applications",
+            "harness/extensions/assess",
+            "harness/extensions/hunt",
             "harness/testkit");
 
     /** The build with lint has a directory of its own. */

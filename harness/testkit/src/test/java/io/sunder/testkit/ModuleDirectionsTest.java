@@ -1,6 +1,7 @@
 package io.sunder.testkit;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.link.LinkFault;
+import io.sunder.harness.run.phase.RunPartProvider;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import java.io.IOException;
@@ -29,33 +31,25 @@ import org.junit.jupiter.api.Test;
 class ModuleDirectionsTest {
     private static final JavaClasses OURS = MainClasses.ALL;
 
-    private static final JavaClasses HARNESS = OURS.that(resideInAPackage("io.sunder.harness.."));
+    private static final JavaClasses HARNESS =
+            OURS.that(resideInAnyPackage("io.sunder.harness..", "io.sunder.extension.."));
 
     /** Each package, with those that it may use. Maven enforces the directions between modules. */
     private static final String CORE = """
-            io:
-            broker: io
-            link: io broker
-            cluster: io broker link
-            runtime: io broker link cluster
-            application: io broker link cluster runtime
-            fault: io broker link cluster application
-            scenario: io broker cluster fault
-            run: io broker link cluster runtime application fault scenario
-            diagnosis: io cluster
-            report: io cluster runtime diagnosis
+            error:
+            extension: error
+            io: error extension
+            broker: error extension io
+            link: error io broker
+            cluster: error io broker link
+            runtime: error extension io broker link cluster
+            fault: error extension io broker link cluster
+            scenario: error extension io broker cluster fault
+            run: error extension io broker link cluster runtime fault scenario
             """;
 
-    private static final String SEARCH = """
-            trial:
-            shrink: trial
-            summary: trial
-            crash: trial summary
-            reference: trial
-            assess: trial summary
-            campaign: trial summary reference
-            hunt: trial shrink summary reference campaign
-            """;
+    /** What someone must read who came for the mission. A new feature belongs in an extension. */
+    private static final int MAX_LINES_OF_CORE = 49_000;
 
     @Test
     void thePackagesOfTheCoreDependOnlyOnLowerLayers() {
@@ -63,15 +57,40 @@ class ModuleDirectionsTest {
     }
 
     @Test
-    void thePackagesOfTheSearchDependOnlyOnLowerLayers() {
-        checkLayers("cli", "io.sunder.harness.search", SEARCH);
+    void theCoreStaysSmall() throws IOException {
+        long lines = 0;
+        try (Stream<Path> files = Files.walk(Path.of("../core/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines += Files.readAllLines(file).size();
+            }
+        }
+        assertTrue(lines <= MAX_LINES_OF_CORE, "the core has " + lines + " lines");
+    }
+
+    /** A POM could add such a dependency, which only a build without the extensions would then notice. */
+    @Test
+    void onlyExtensionsAndTheTestKitUseExtensions() {
         noClasses()
                 .that()
-                .resideInAPackage("io.sunder.harness.search..")
+                .resideOutsideOfPackages("io.sunder.extension..", "io.sunder.simulator..", "io.sunder.testkit..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.sunder.extension..", "io.sunder.simulator..")
+                .check(OURS);
+    }
+
+    /** JUnit tests and simulation workers load extensions without the command line. */
+    @Test
+    void onlyCommandsUseTheCommandLine() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.sunder.extension..")
+                .and()
+                .haveNameNotMatching(".*(Command|\\.AssessExtension)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.sunder.harness.cli..", "picocli..")
-                .check(HARNESS);
+                .check(OURS);
     }
 
     /** Also fails if a package is missing from the table, or is empty. No layer may use the parent package. */
@@ -79,7 +98,7 @@ class ModuleDirectionsTest {
         var layers = layeredArchitecture()
                 .consideringOnlyDependenciesInLayers()
                 .ensureAllClassesAreContainedInArchitecture()
-                .layer("parent")
+                .optionalLayer("parent")
                 .definedBy(parent);
         for (String row : table.lines().toList()) {
             String[] sides = row.split(": ?", -1);
@@ -96,12 +115,16 @@ class ModuleDirectionsTest {
     /** The steps of a run are in {@code run.phase}, and only the registry knows the parts. */
     @Test
     void onlyTheRegistryNamesThePartsOfARun() {
-        String[] parts = {"io.sunder.harness.run.part", "io.sunder.harness.run.application"};
+        String[] parts = {
+            "io.sunder.harness.run.part", "io.sunder.extension.kafka.part", "io.sunder.extension.application.run"
+        };
         noClasses()
                 .that()
                 .resideOutsideOfPackages(parts)
                 .and()
                 .doNotHaveSimpleName("RunParts")
+                .and()
+                .areNotAssignableTo(RunPartProvider.class)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(parts)
@@ -115,7 +138,7 @@ class ModuleDirectionsTest {
                 .implement(ClusterRuntime.class)
                 .should()
                 .onlyHaveDependentClassesThat()
-                .haveNameMatching(".*\\.Runtimes|io\\.sunder\\.harness\\.runtime\\.\\w+\\.\\w+Runtime(\\$.*)?")
+                .haveNameMatching(".*\\.(Runtimes|\\w+Extension|\\w+Runtime)(\\$.*)?")
                 .check(OURS);
     }
 
@@ -132,8 +155,8 @@ class ModuleDirectionsTest {
                 "Runtimes\\.\\w+\\([^()]*\\)\\s*([=!]=|\\.equals)",
                 "[rR]untime(\\(\\))?\\s*([=!]=|(\\.name\\(\\))?\\s*\\.equals\\(" + names + ")",
                 "(switch |equals)\\([\\w.()]*[rR]untime(\\(\\))?\\.name\\(\\)"));
-        for (String module : List.of("core", "cli", "junit", "testkit")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (String module : MainClasses.MODULES) {
+            try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     assertFalse(comparison.matcher(Files.readString(file)).find(), file + " compares runtimes");
                 }

@@ -3,6 +3,7 @@ package io.sunder.broker.defect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.Stream;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class DefectCatalogueTest {
         for (Defect defect : Defect.values()) {
             String scenario = "defect-" + defect.id().toLowerCase(Locale.ROOT) + ".yaml";
             assertTrue(
-                    Files.exists(Path.of("../workloads/src/main/resources/scenarios", scenario))
+                    Stream.of("../workloads", "../harness/extensions/kafka-faults").anyMatch(module -> Files.exists(Path.of(module, "src/main/resources/scenarios", scenario)))
                             || tested.contains(defect.name()),
                     "there is neither a scenario " + scenario + " nor a test that enables it");
         }

@@ -76,11 +76,11 @@ public final class Browser implements AutoCloseable {
         });
     }
 
-    void screen(int width, String scheme) {
+    public void screen(int width, String scheme) {
         screen(width, 1000, scheme);
     }
 
-    void screen(int width, int height, String scheme) {
+    public void screen(int width, int height, String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

@@ -31,7 +31,7 @@ class ReportLayoutIT {
     void render(@TempDir Path folder) {
         browser = new Browser();
         report = ReportFile.write(
-                Path.of("../core/src/test/resources/report/late-leader.jsonl"), folder.resolve("a.html"));
+                Path.of("../report/src/test/resources/report/late-leader.jsonl"), folder.resolve("a.html"));
     }
 
     @BeforeEach

@@ -33,12 +33,13 @@ public final class SunderProcess implements AutoCloseable {
     }
 
     /** Starts the command in a directory, with its output redirected to a file there. */
-    static SunderProcess start(Path folder, String... arguments) throws IOException {
+    public static SunderProcess start(Path folder, String... arguments) throws IOException {
         return start(folder, Map.of(), arguments);
     }
 
     /** Starts the command with additional environment variables. */
-    static SunderProcess start(Path folder, Map<String, String> environment, String... arguments) throws IOException {
+    public static SunderProcess start(Path folder, Map<String, String> environment, String... arguments)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of("env"));
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(defaultSignals());
@@ -47,7 +48,7 @@ public final class SunderProcess implements AutoCloseable {
     }
 
     /** Starts the command on a pseudo-terminal of 80 columns, which {@code script} from util-linux provides. */
-    static SunderProcess startOnTerminal(Path folder, String... arguments) throws IOException {
+    public static SunderProcess startOnTerminal(Path folder, String... arguments) throws IOException {
         List<String> options = new ArrayList<>(CLASSES);
         options.addAll(List.of("-Dsunder.terminal=true", "-Dsunder.columns=80", "-Dsunder.rows=24"));
         String java = command(options, List.of(arguments)).stream()

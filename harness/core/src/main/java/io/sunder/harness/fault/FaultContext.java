@@ -28,7 +28,7 @@ public final class FaultContext {
     private Optional<VoterChanges> voterChanges = Optional.empty();
     private Optional<RunningTopics> topics = Optional.empty();
     private ContractListener contracts = ContractListener.NONE;
-    private Supplier<List<Instance>> instances = List::of;
+    private Supplier<List<? extends Instance>> instances = List::of;
     private final Set<String> lockedResources = ConcurrentHashMap.newKeySet();
 
     public FaultContext(BrokerCluster cluster, LinkMesh mesh, Roles roles, Administrator administrator) {
@@ -50,7 +50,7 @@ public final class FaultContext {
     }
 
     /** Enables the faults on the application's instances. Must be called before any fault is prepared. */
-    public FaultContext withInstances(Supplier<List<Instance>> running) {
+    public FaultContext withInstances(Supplier<List<? extends Instance>> running) {
         instances = running;
         return this;
     }

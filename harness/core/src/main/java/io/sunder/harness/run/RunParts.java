@@ -1,5 +1,6 @@
 package io.sunder.harness.run;
 
+import io.sunder.harness.run.part.AgedTransactionalIds;
 import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.Capabilities;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 final class RunParts implements RunPart {
     private final List<RunPart> parts = Stream.concat(
                     Extensions.of(RunPartProvider.class).stream().flatMap(provider -> provider.newParts().stream()),
-                    Stream.of(new CoordinatorQueries.Part(), new ExternalFinalRead.Part(), new BrokerComparison.Part()))
+                    Stream.of(new CoordinatorQueries.Part(), new AgedTransactionalIds.Part(), new ExternalFinalRead.Part(), new BrokerComparison.Part()))
             .toList();
 
     @Override

@@ -29,7 +29,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A cluster that only tracks node states. */
-public final class FakeCluster extends BrokerCluster {
+public class FakeCluster extends BrokerCluster {
     private static final ClusterSpec SPEC = ClusterSpec.of(Target.parse("kafka:4.3.1"))
             .withFaultSupport(
                     new ClusterSpec.FaultSupport(List.of(Target.parse("kafka:4.4.0")), OptionalLong.empty(), true));
@@ -115,7 +115,7 @@ public final class FakeCluster extends BrokerCluster {
     @Override
     public ClusterNode node(int id) {
         return fakeNodes.computeIfAbsent(id, unused -> {
-            FakeNode node = new FakeNode(id);
+            FakeNode node = newNode(id);
             node.start();
             return node;
         });
@@ -161,13 +161,17 @@ public final class FakeCluster extends BrokerCluster {
         public void free() {}
     }
 
+    protected FakeNode newNode(int id) {
+        return new FakeNode(id);
+    }
+
     /** A node whose process is only an entry in {@link #states}. */
-    private final class FakeNode extends ClusterNode {
+    protected class FakeNode extends ClusterNode {
         private final int id;
         private int status = Incarnation.KILLED;
         private Duration skew = Duration.ZERO;
 
-        FakeNode(int id) {
+        protected FakeNode(int id) {
             super(
                     new Node(id, Node.Role.of(id)),
                     new NodeFiles(Path.of("nowhere")),

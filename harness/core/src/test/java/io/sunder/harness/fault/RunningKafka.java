@@ -21,7 +21,7 @@ public record RunningKafka(BrokerCluster cluster, IntFunction<Path> data, Runnab
         RunningKafka start(ClusterSpec spec, Path directory);
     }
 
-    static RunningKafka asProcesses(ClusterSpec spec, Path directory) {
+    public static RunningKafka asProcesses(ClusterSpec spec, Path directory) {
         ProcessCluster cluster = ProcessCluster.create(spec, directory, ClusterProgress.silent());
         LinkMesh mesh = LinkMesh.embedded();
         mesh.add(cluster.links());
@@ -29,7 +29,7 @@ public record RunningKafka(BrokerCluster cluster, IntFunction<Path> data, Runnab
                 new RunningKafka(cluster, id -> cluster.node(id).files().data(), () -> closeBoth(cluster, mesh)));
     }
 
-    static RunningKafka inContainers(ClusterSpec spec, Path directory) {
+    public static RunningKafka inContainers(ClusterSpec spec, Path directory) {
         RunningContainers running = RunningContainers.prepare(spec, directory);
         return started(new RunningKafka(running.cluster(), running::copyOfData, running::close));
     }

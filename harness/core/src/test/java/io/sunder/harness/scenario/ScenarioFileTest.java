@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.extension.kafka.admin.ConfigFault;
-import io.sunder.extension.kafka.admin.ReassignFault;
-import io.sunder.extension.kafka.admin.ThrottleReplicationFault;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.LinkGroup;
@@ -22,7 +19,7 @@ import io.sunder.harness.fault.link.NetworkPartitionFault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
-import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Delay;
@@ -231,10 +228,11 @@ class ScenarioFileTest {
     @Test
     void readsARandomNemesis() {
         assertEquals(
-                Optional.of(new NemesisSpec(List.of(NemesisKind.KILL, NemesisKind.LINK), Duration.ofSeconds(3))),
+                Optional.of(new NemesisSpec(
+                        List.of(NemesisKinds.named("kill"), NemesisKinds.named("link")), Duration.ofSeconds(3))),
                 parse("{name: x, nemesis: {kinds: [kill, link], interval: 3s}}").nemesis());
         assertEquals(
-                Optional.of(new NemesisSpec(List.of(NemesisKind.PAUSE), Duration.ofSeconds(5))),
+                Optional.of(new NemesisSpec(List.of(NemesisKinds.named("pause")), Duration.ofSeconds(5))),
                 parse("{name: x, nemesis: {kinds: pause}}").nemesis());
     }
 
@@ -357,34 +355,6 @@ class ScenarioFileTest {
     }
 
     @Test
-    void readsAdminFaults() {
-        assertEquals(
-                new ElectFault.ByType("orders-0", ElectFault.Type.UNCLEAN),
-                fault("elect: {partition: orders-0, type: unclean}"));
-        assertEquals(
-                new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED),
-                fault("elect: {partition: orders-0, type: preferred}"));
-        assertEquals(
-                new ReassignFault("orders-0", new ReassignFault.Replicas(List.of(3, 1))),
-                fault("reassign: {partition: orders-0, to: [3, 1]}"));
-        assertEquals(
-                new ReassignFault("orders-0", ReassignFault.Move.ROTATE),
-                fault("reassign: {partition: orders-0, to: rotate}"));
-        assertEquals(
-                new ThrottleReplicationFault("orders-0", 20_000),
-                fault("throttle-replication: {partition: orders-0, bytes-per-second: 20000}"));
-        assertEquals(
-                ConfigFault.ofTopic("orders", Map.of("flush.messages", "1")),
-                fault("config: {topic: orders, set: {flush.messages: 1}}"));
-        assertEquals(
-                ConfigFault.ofBrokers(Optional.empty(), Map.of("num.io.threads", "4")),
-                fault("config: {brokers: all, set: {num.io.threads: 4}}"));
-        assertEquals(
-                ConfigFault.ofBrokers(Optional.of(new ById(2)), Map.of("num.io.threads", "4")),
-                fault("config: {brokers: 2, set: {num.io.threads: 4}}"));
-    }
-
-    @Test
     void readsFaultsThatWaitForEvents() {
         List<FaultSpec> faults = parse("""
                         name: x
@@ -457,5 +427,15 @@ class ScenarioFileTest {
                     "s.yaml: has over a million values when its aliases are expanded",
                     assertThrows(ScenarioException.class, () -> parse(text)).getMessage());
         }
+    }
+
+    @Test
+    void readsElections() {
+        assertEquals(
+                new ElectFault.ByType("orders-0", ElectFault.Type.UNCLEAN),
+                fault("elect: {partition: orders-0, type: unclean}"));
+        assertEquals(
+                new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED),
+                fault("elect: {partition: orders-0, type: preferred}"));
     }
 }

@@ -33,7 +33,8 @@ public final class Recognizers {
         return recognize(violation, run, ALL);
     }
 
-    static Optional<Signature> recognize(Violation violation, ViolatedRun run, List<Recognizer> recognizers) {
+    /** Like {@link #recognize(Violation, ViolatedRun)}, with other recognizers than the installed ones. */
+    public static Optional<Signature> recognize(Violation violation, ViolatedRun run, List<Recognizer> recognizers) {
         List<String> tickets = new ArrayList<>();
         Set<Fact> facts = EnumSet.noneOf(Fact.class);
         for (Recognizer recognizer : recognizers) {

@@ -41,7 +41,7 @@ public record VersionRange(String text) {
         return numbers(version).map(VersionRange::new).orElse(ANY);
     }
 
-    boolean contains(Optional<String> version) {
+    public boolean contains(Optional<String> version) {
         if (equals(ANY)) {
             return true;
         }

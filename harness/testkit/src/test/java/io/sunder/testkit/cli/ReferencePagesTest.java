@@ -13,7 +13,7 @@ import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -91,7 +91,7 @@ class ReferencePagesTest {
                 "nemeses",
                 table(
                         "Kind | Faults",
-                        Stream.of(NemesisKind.values()).map(kind -> row(code(kind.label()), kind.description()))));
+                        NemesisKinds.ALL.stream().map(kind -> row(code(kind.label()), kind.description()))));
     }
 
     @Test

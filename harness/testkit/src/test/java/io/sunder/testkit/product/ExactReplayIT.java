@@ -9,11 +9,11 @@ import io.sunder.extension.simulation.runtime.SimulationWorker;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.files.DirectoryTree;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +39,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.event.Level;
 
 /**
  * Simulates seeds with random faults twice, and requires the same trace hash and history. The second pass has another
@@ -142,7 +142,7 @@ class ExactReplayIT {
                 List<Long> reversed = new ArrayList<>(seeds);
                 Collections.reverse(reversed);
                 for (Future<Void> pass : threads.invokeAll(List.of(
-                        task(first, seeds, seed -> LogLevel.INFO, tally, progress),
+                        task(first, seeds, seed -> Level.INFO, tally, progress),
                         task(second, reversed, ExactReplayIT::secondLogLevel, tally, progress)))) {
                     pass.get();
                 }
@@ -158,7 +158,7 @@ class ExactReplayIT {
     private static Callable<Void> task(
             ReplayPass pass,
             List<Long> seeds,
-            LongFunction<LogLevel> level,
+            LongFunction<Level> level,
             ReplayTally tally,
             Consumer<String> progress) {
         return () -> {
@@ -180,8 +180,8 @@ class ExactReplayIT {
         };
     }
 
-    private static LogLevel secondLogLevel(long seed) {
-        return seed % SEEDS_PER_DEBUG_RUN == 1 ? LogLevel.DEBUG : LogLevel.INFO;
+    private static Level secondLogLevel(long seed) {
+        return seed % SEEDS_PER_DEBUG_RUN == 1 ? Level.DEBUG : Level.INFO;
     }
 
     private static boolean isNewestTarget() {
@@ -236,8 +236,8 @@ class ExactReplayIT {
                 isNewestTarget() ? "share.coordinator.state.topic.num.partitions: 1" : "",
                 workload(seed),
                 6 + 2 * Math.floorMod(seed, 3),
-                Arrays.stream(NemesisKind.values())
-                        .filter(kind -> kind != NemesisKind.INSTANCE)
+                NemesisKinds.ALL.stream()
+                        .filter(kind -> !kind.has(NemesisKind.Trait.NEEDS_INSTANCES))
                         .map(NemesisKind::label)
                         .toList());
     }

@@ -3,6 +3,7 @@ package io.sunder.testkit.product;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.extension.application.fault.CrashFault;
+import io.sunder.extension.simulation.runtime.SimulatedMachine;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.fault.FakeAdministrator;
 import io.sunder.harness.fault.FakeCluster;
@@ -104,7 +105,26 @@ public class FaultEffectsTest {
             clean: {topic: orders, segment: 1s, delete-retention: 2s} | {}
             """.lines().toList();
 
-    private final FakeCluster cluster = new FakeCluster();
+    /** A cluster in which only broker 1 has writes that were not fsynced. */
+    private static final class OnFakeMachines extends FakeCluster {
+        private final class OnMachine extends FakeNode implements SimulatedMachine.Owner {
+            OnMachine(int id) {
+                super(id);
+            }
+
+            @Override
+            public SimulatedMachine machine() {
+                return new FakeMachine(node().id() == 1);
+            }
+        }
+
+        @Override
+        protected FakeNode newNode(int id) {
+            return new OnMachine(id);
+        }
+    }
+
+    private final FakeCluster cluster = new OnFakeMachines();
     private final FakeRoles roles = new FakeRoles();
     private final LinkMesh mesh = LinkMesh.embedded();
 

@@ -15,6 +15,7 @@ import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 @Tag("ci")
 class RandomScheduleTest {
@@ -56,7 +57,7 @@ class RandomScheduleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(NemesisKind.class)
+    @FieldSource("io.sunder.harness.fault.random.NemesisKinds#ALL")
     void eachKindFillsTheRun(NemesisKind kind) {
         for (List<FaultSpec> faults : schedules(kind.label())) {
             assertFalse(faults.isEmpty());
@@ -98,7 +99,7 @@ class RandomScheduleTest {
 
     @Test
     void everyFaultKindIsDrawnOrHasAReasonNotToBe() {
-        Set<String> drawn = kinds(String.join(", ", NemesisKind.names()));
+        Set<String> drawn = kinds(String.join(", ", NemesisKinds.labels()));
         for (FaultKind kind : FaultKinds.ALL) {
             assertEquals(drawn.contains(kind.name()), kind.excludedFromRandom().isEmpty(), kind.name());
         }

@@ -83,7 +83,8 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
     private static Syntax kindSyntax() {
         Map<String, String> descriptions = new LinkedHashMap<>();
         NemesisKinds.ALL.forEach(kind -> descriptions.put(kind.label(), kind.description()));
-        return new NamedSyntax("nemesis-kind", ScalarSyntax.described(descriptions, "is not a kind of random faults"));
+        ScalarSyntax listed = ScalarSyntax.described(descriptions, "is not a kind of random faults");
+return new NamedSyntax("nemesis-kind", new ScalarSyntax(NemesisSpec::kind, listed.schema()));
     }
 
     private static NemesisKind kind(YamlValue name) {

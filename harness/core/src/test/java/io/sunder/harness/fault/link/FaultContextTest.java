@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.extension.kafka.admin.ReassignFault;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.fault.Declaration;
 import io.sunder.harness.fault.FakeAdministrator;
@@ -198,15 +197,6 @@ class FaultContextTest {
             assertEquals(drawn.injection().targets(), again.targets());
             assertEquals(ways(drawn.injection()), ways(again));
         }
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"random", "rotate"})
-    void aPreparedReassignmentHasExplicitReplicas(String goal) {
-        Fault settled = settled("reassign: {partition: orders-0, to: " + goal + "}");
-        assertTrue(
-                settled instanceof ReassignFault move && move.goal() instanceof ReassignFault.Replicas,
-                settled.toString());
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
@@ -40,7 +40,7 @@ class RunSettingsTest {
         Scenario changed = WRITTEN.withSeed(7)
                 .withTarget("target-broker")
                 .withFaults(List.of())
-                .withNemesis(new NemesisSpec(List.of(NemesisKind.KILL), Duration.ofSeconds(4)));
+                .withNemesis(new NemesisSpec(List.of(NemesisKinds.named("kill")), Duration.ofSeconds(4)));
         String text = settings(changed, TEXT).scenarioFile();
 
         assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);

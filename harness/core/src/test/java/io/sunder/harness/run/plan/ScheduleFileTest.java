@@ -1,10 +1,8 @@
 package io.sunder.harness.run.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.extension.kafka.admin.ConfigFault;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
@@ -22,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -127,26 +124,6 @@ class ScheduleFileTest {
         assertEquals(new LinkEngine.Program(Path.of("/opt/toxiproxy-server")), again.engine());
         assertEquals(Duration.ofSeconds(33), again.readyTimeout());
         assertEquals(Runtimes.byDefault(), again.runtime());
-    }
-
-    /** Covers secrets in the scenario and in faults, both as planned and as injected. */
-    @Test
-    void secretsStayOutOfIt() {
-        Scenario scenario = ScenarioFile.parse("s", """
-                name: s
-                properties: {listener.name.client.plain.sasl.jaas.config: hunter2}
-                workload: {producer: {sasl.jaas.config: hunter2}}
-                faults: [{id: f1, at: 1s, config: {brokers: any, set: {ssl.keystore.password: hunter2}}}]
-                """);
-        Fault injected =
-                ConfigFault.ofBrokers(Optional.of(new Selector.ById(1)), Map.of("ssl.keystore.password", "hunter2"));
-        RunSettings settings = new RunSettings(
-                scenario, "name: s", Path.of("store"), new LinkEngine.Embedded(), Duration.ofSeconds(33));
-        String text = new ScheduleFile(settings, key -> List.of())
-                .text(List.of(injected("f1", injected, 1_000, 2_000, Optional.empty())), Duration.ofSeconds(9));
-
-        assertFalse(text.contains("hunter2"), text);
-        assertEquals(4, text.split("\\[hidden]", -1).length - 1, text);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.harness.report.CrashPointSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ class SealTest {
 
     @Test
     void theScenarioOfACrashWindowNeedsASeal(@TempDir Path run) throws IOException {
-        Path directory = Files.createDirectory(run.resolve(CrashPointSummary.DIRECTORY));
+        Path directory = Files.createDirectory(run.resolve("crash-points"));
 
         assertThat(TrustPolicy.isResult(Files.createFile(directory.resolve("window-1.yaml"))))
                 .isTrue();

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs hunts through their Java entry point, with example histories instead of clusters. */
 @Tag("ci")
 class HuntTest {
-    private static final Path EXAMPLES = Path.of("../../histories/examples");
+    private static final Path EXAMPLES = Path.of("../../../histories/examples");
     private static final CheckedHistory VALID = example("healed-partition");
     private static final CheckedHistory DUPLICATE = example("duplicate");
 

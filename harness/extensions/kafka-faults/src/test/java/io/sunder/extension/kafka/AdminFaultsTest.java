@@ -32,6 +32,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdminFaultsTest {
     private static final SettingsOwner ORDERS = new SettingsOwner.Topic("orders");
@@ -301,5 +303,18 @@ class AdminFaultsTest {
         Injection all = build(ConfigFault.ofBrokers(Optional.empty(), threads));
         all.start();
         assertEquals(threads, administrator.settings(BROKERS));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"random", "rotate"})
+    void aPreparedReassignmentHasExplicitReplicas(String goal) {
+        Fault settled = context.prepare(
+                        FaultFixture.read("reassign: {partition: orders-0, to: " + goal + "}", 1),
+                        () -> new SplittableRandom(1))
+                .orElseThrow()
+                .fault();
+        assertTrue(
+                settled instanceof ReassignFault move && move.goal() instanceof ReassignFault.Replicas,
+                settled.toString());
     }
 }

@@ -196,7 +196,7 @@ class BaselineCommandTest {
         String header = SyntheticRun.header("4.4.0").replace('\'', '"');
         Files.writeString(
                 folder.resolve("bare.jsonl"),
-                header + Files.readString(Path.of("../../histories/examples/duplicate.jsonl")));
+                header + Files.readString(Path.of("../../../histories/examples/duplicate.jsonl")));
 
         String add = "baseline add ~bare.jsonl --ticket OURS-2 --file ~known.yaml";
         sunder(add).expect(ExitCode.USAGE, "would hide other causes");

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Matches the evidence of real runs on Kafka. Each directory has a history, and the dumps of the violated partitions.
  */
 class RealFindingsTest {
-    private static final Path RUNS = Path.of("src/test/resources/io/sunder/harness/diagnosis");
+    private static final Path RUNS = Path.of("src/test/resources/runs");
 
     private static List<String> tickets(CheckedHistory checked, Optional<Path> run) {
         return Baseline.kafka()
@@ -69,7 +69,7 @@ class RealFindingsTest {
             """)
     void aLossMatchesTheMissedEpochOnlyWithEveryStepOfIt(
             String name, String recorded, String changed, String expected, @TempDir Path directory) throws IOException {
-        String history = Files.readString(Path.of("../../histories/examples/kafka-missed-epoch.jsonl"));
+        String history = Files.readString(Path.of("../../../histories/examples/kafka-missed-epoch.jsonl"));
         assertThat(history).contains(recorded.replace('\'', '"'));
         String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
         Path file = Files.writeString(
@@ -88,7 +88,7 @@ class RealFindingsTest {
     @CsvSource({"500, 17400, kafka-missed-epoch", "200, 5400, new"})
     void aTruncationThatOnlyAReplicaShowsMatchesTheMissedEpoch(
             int event, long millis, String expected, @TempDir Path directory) throws IOException {
-        List<String> recorded = Files.readAllLines(Path.of("../../histories/examples/kafka-missed-epoch.jsonl"));
+        List<String> recorded = Files.readAllLines(Path.of("../../../histories/examples/kafka-missed-epoch.jsonl"));
         String read = """
                 {'index':%d,'time':%d000000,'process':99,'type':'%s','f':'replica-read','value':{'replica':1,%s}}""";
         String keys = "'keys':['orders-0']";
@@ -148,7 +148,7 @@ class RealFindingsTest {
         trace.write(directory.resolve(TraceFile.NAME));
         AtomicInteger index = new AtomicInteger();
         String history = Pattern.compile("(?<=\"index\":)[0-9]+")
-                .matcher(Files.readString(Path.of("../../histories/examples/kafka-missed-epoch.jsonl")))
+                .matcher(Files.readString(Path.of("../../../histories/examples/kafka-missed-epoch.jsonl")))
                 .replaceAll(unused -> Integer.toString(index.getAndIncrement()));
         String tested = "{'tested':{'broker':{'name':'kafka','version':'4.4.0'}},".replace('\'', '"');
         Path file = Files.writeString(

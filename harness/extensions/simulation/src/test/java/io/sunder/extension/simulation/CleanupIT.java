@@ -8,7 +8,6 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Simulates compaction, retention and expiry on Kafka. */
 @Tag("features")
@@ -32,7 +32,7 @@ class CleanupIT {
     }
 
     private Verdict simulate(String scenario) {
-        ReplayPass.Run run = new ReplayPass("cleanup", store, List.of()).run(scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("cleanup", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run.verdict().orElseThrow();
     }

@@ -43,8 +43,8 @@ class DiagramRowsIT {
     @BeforeEach
     void copyAValidHistory(@TempDir Path folder) throws IOException {
         trace = new TraceBuilder();
-        history =
-                Files.copy(Path.of("../../histories/examples/healed-partition.jsonl"), folder.resolve("history.jsonl"));
+        history = Files.copy(
+                Path.of("../../../histories/examples/healed-partition.jsonl"), folder.resolve("history.jsonl"));
         traceFile = folder.resolve("trace.jsonl");
     }
 

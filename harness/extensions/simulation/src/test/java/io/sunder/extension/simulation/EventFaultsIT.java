@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.event.Level;
 
 /** Simulates faults that wait for protocol events. */
 @Tag("features")
@@ -37,7 +37,7 @@ class EventFaultsIT {
     Path store;
 
     private ReplayPass.Run simulate(String scenario) {
-        ReplayPass.Run run = new ReplayPass("events", store, List.of()).run(scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("events", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run;
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Simulates faults that stay active. */
 @Tag("features")
@@ -24,7 +24,7 @@ class OutagesIT {
     Path store;
 
     private Verdict simulate(String scenario) {
-        ReplayPass.Run run = new ReplayPass("outages", store, List.of()).run(scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("outages", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run.verdict().orElseThrow();
     }

@@ -12,7 +12,6 @@ import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Simulates backlogs, many partitions, and the clusters and traffic that people have. */
@@ -40,7 +40,7 @@ class ProductionSizesIT {
 
     /** Returns the verdict of a run, whose trace must be complete. */
     private Verdict simulate(String scenario, Outcome expected) {
-        ReplayPass.Run run = new ReplayPass("sizes", store, List.of()).run("name: sizes\n" + scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("sizes", store, List.of()).run("name: sizes\n" + scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         Verdict verdict = run.verdict().orElseThrow();
         assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(expected);

@@ -3,9 +3,9 @@ package io.sunder.extension.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.report.SimulationRecord;
+import io.sunder.harness.run.RecordedTraces;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.trace.TraceFile;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /** Records the traffic of real brokers in simulation, across the crash of a leader. */
 @Execution(ExecutionMode.SAME_THREAD)
@@ -36,7 +37,7 @@ class ProtocolTraceIT {
     Path store;
 
     private Path simulate(String scenario) {
-        ReplayPass.Run run = new ReplayPass("trace", store, List.of()).run(scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("trace", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run.directory().path();
     }

@@ -12,7 +12,6 @@ import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.event.Level;
 
 /** One of the two passes of {@code ExactReplayIT}. Its JVM options are unique, so it has a worker of its own. */
 public final class ReplayPass {
@@ -43,7 +43,7 @@ public final class ReplayPass {
     }
 
     /** Simulates a scenario and checks its history, without a replay or a report. */
-    public Run run(String scenario, LogLevel level) {
+    public Run run(String scenario, Level level) {
         RunSettings settings = new RunSettings(
                 ScenarioFile.parse("scenario.yaml", scenario),
                 scenario,

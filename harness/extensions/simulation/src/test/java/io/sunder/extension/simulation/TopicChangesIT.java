@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
-import io.sunder.simulator.shim.ProcessLog.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /**
  * Simulates the faults that change topics. A valid verdict implies that each of them had its witness and was healed.
@@ -41,7 +41,7 @@ class TopicChangesIT {
     Path store;
 
     private Verdict simulate(String scenario) {
-        ReplayPass.Run run = new ReplayPass("topics", store, List.of()).run(scenario, LogLevel.INFO);
+        ReplayPass.Run run = new ReplayPass("topics", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run.verdict().orElseThrow();
     }

@@ -14,9 +14,14 @@ import java.util.function.Predicate;
  */
 public interface SimulatedMachine {
 
+    /** A node that runs on a simulated machine. */
+    interface Owner {
+        SimulatedMachine machine();
+    }
+
     /** Returns the machine of a node, or throws {@link ClusterException} if it is not simulated. */
     static SimulatedMachine of(ClusterNode node) {
-        if (node instanceof SimulatedNode simulated) {
+        if (node instanceof Owner simulated) {
             return simulated.machine();
         }
         throw new ClusterException(node.node() + " is not simulated; use --runtime simulation");

@@ -37,7 +37,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs as a simulated process. */
-final class SimulatedNode extends ClusterNode {
+final class SimulatedNode extends ClusterNode implements SimulatedMachine.Owner {
     /** These print all settings, which are in {@code server.properties}. */
     private static final Set<String> QUIET_LOGGERS =
             Set.of("org.apache.kafka.common.config.AbstractConfig", "kafka.server.KafkaConfig");
@@ -151,7 +151,8 @@ final class SimulatedNode extends ClusterNode {
         FailedLogDirs.block(files().data(), name);
     }
 
-    SimulatedMachine machine() {
+    @Override
+    public SimulatedMachine machine() {
         return machine;
     }
 

@@ -1,4 +1,4 @@
-package io.sunder.harness.fault;
+package io.sunder.testkit.product;
 
 import io.sunder.extension.simulation.runtime.SimulatedMachine;
 import io.sunder.extension.simulation.runtime.SimulatedScheduler;

@@ -1,10 +1,10 @@
-package io.sunder.harness.report;
+package io.sunder.harness.io.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.io.console.Console.Colour;
-import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.Verdict;

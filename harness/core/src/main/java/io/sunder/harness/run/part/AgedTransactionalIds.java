@@ -1,4 +1,4 @@
-package io.sunder.extension.kafka.part;
+package io.sunder.harness.run.part;
 
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.cluster.Deadline;

@@ -1,15 +1,10 @@
-package io.sunder.extension.kafka;
+package io.sunder.harness.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
-import io.sunder.harness.fault.AdminException;
-import io.sunder.harness.fault.Capabilities;
-import io.sunder.harness.fault.FaultFixture;
-import io.sunder.harness.fault.Injection;
-import io.sunder.harness.fault.LogDirState;
 import io.sunder.harness.link.LinkMesh;
 import java.io.IOException;
 import java.nio.file.Files;

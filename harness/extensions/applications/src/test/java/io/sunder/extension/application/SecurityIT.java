@@ -1,9 +1,9 @@
-package io.sunder.harness.cli;
+package io.sunder.extension.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStream;
-import io.sunder.extension.application.CopyApplication;
+import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;

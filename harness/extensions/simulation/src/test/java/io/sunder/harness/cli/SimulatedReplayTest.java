@@ -1,4 +1,4 @@
-package io.sunder.extension.simulation;
+package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,9 +11,6 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
-import io.sunder.harness.cli.ReplayCommand;
-import io.sunder.harness.cli.ReplayOutput;
-import io.sunder.harness.cli.RunOutput;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.ReplayComparison;
@@ -69,7 +66,7 @@ class SimulatedReplayTest {
         Files.writeString(run.schedule(), SCENARIO.replace("at: 1s", "at: 1004ms") + "run: {runtime: simulation}\n");
         try (OutputStream out = Compression.of(run.history())
                 .compress(new BufferedOutputStream(Files.newOutputStream(run.history())))) {
-            Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), out);
+            Files.copy(Path.of("../../../histories/examples/lost-write.jsonl"), out);
         }
         try (StepTrace trace = new StepTrace(Files.newOutputStream(run.path().resolve(SimulationRecord.STEPS)))) {
             for (String data : writes) {
@@ -151,7 +148,7 @@ class SimulatedReplayTest {
         RunOutput.printSequel(
                 console.withVerbosity(Console.Verbosity.QUIET),
                 RunDirectory.of(original),
-                HistoryCheck.check(Path.of("../../histories/examples/lost-write.jsonl")));
+                HistoryCheck.check(Path.of("../../../histories/examples/lost-write.jsonl")));
 
         assertThat(bytes.toString(StandardCharsets.UTF_8)).startsWith("replayed  DIVERGED");
     }

@@ -1,4 +1,4 @@
-package io.sunder.testkit.product;
+package io.sunder.harness.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,11 +12,10 @@ import io.sunder.harness.broker.TargetFile;
 import io.sunder.harness.broker.TargetFileSyntax;
 import io.sunder.harness.cli.Invocation;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.setup.SchemasCommand;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.nemesis.FaultKinds;
-import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -112,7 +111,7 @@ class JsonSchemasTest {
         Scenario random = ScenarioFile.parse(
                         "x",
                         "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}")
-                .withNemesis(new NemesisSpec(List.of(NemesisKind.values()), Duration.ofSeconds(2)));
+                .withNemesis(new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)));
 
         assertThat(errors(SCENARIO, ScenarioWriter.text(random))).isEmpty();
         assertThat(errors(SCENARIO, ScenarioWriter.text(random.withRandomFaults(new SplittableRandom(1)))))

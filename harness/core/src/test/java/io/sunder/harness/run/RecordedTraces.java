@@ -1,4 +1,4 @@
-package io.sunder.extension.simulation;
+package io.sunder.harness.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
