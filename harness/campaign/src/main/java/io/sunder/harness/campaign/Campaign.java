@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 
 /**
  * Runs every scenario with every seed, and saves the results and summaries in a directory. A campaign on a directory
- * that already has results runs only the missing cases.
+ * that already has results performs only the missing runs.
  *
  * <pre>{@code
  * CampaignReport report = new Campaign(List.of("quickstart"), Seeds.parse("1..10"), Path.of("nightly"))
  *         .jobs(2)
- *         .run(new ParallelRunner(new OngoingRuns()), (trial, result) -> System.out.println(result.reason()));
+ *         .run(new ParallelRunner(new OngoingRuns()), (planned, result) -> System.out.println(result.reason()));
  * }</pre>
  */
 public final class Campaign {
@@ -98,7 +98,7 @@ public final class Campaign {
         return this;
     }
 
-    /** Restricts the campaign to one shard of the cases. A {@link Merge} joins the directories of the shards. */
+    /** Restricts the campaign to one shard of its runs. A {@link Merge} joins the directories of the shards. */
     public Campaign shard(WorkShard shard) {
         this.shard = shard;
         return this;
@@ -158,17 +158,17 @@ public final class Campaign {
     }
 
     /**
-     * Runs the missing cases until all have a result, the budget is used up or the runner is stopped.
+     * Performs the missing runs until all have a result, the budget is used up or the runner is stopped.
      *
      * @throws ScenarioException if any scenario is invalid; nothing has run then
-     * @throws UsageException if the shard has no case, or if the directory is in use or has results of other settings
+     * @throws UsageException if the shard has no run, or if the directory is in use or has results of other settings
      */
     public CampaignReport run(ParallelRunner runner, ResultListener listener) throws InterruptedException {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
-        CampaignPlan all = new CampaignPlan(scenarios.cases(seeds), seeds.text(), scenarios.settings(), runOptions);
-        CampaignPlan plan = all.withCases(shard.of(all.cases()));
-        if (plan.cases().isEmpty()) {
-            throw new UsageException("shard " + shard + " has no case to run; use fewer shards or more seeds");
+        CampaignPlan all = new CampaignPlan(scenarios.entries(seeds), seeds.text(), scenarios.settings(), runOptions);
+        CampaignPlan plan = all.withEntries(shard.of(all.entries()));
+        if (plan.entries().isEmpty()) {
+            throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");
         }
         Optional<EarlierCampaign> previous = compareWith.map(earlier -> EarlierCampaign.read(earlier, plan, baseline));
         if (!budget.isZero()) {
@@ -184,16 +184,16 @@ public final class Campaign {
             ComparedJob job = new CampaignComparison(scenarios, plan, shard, baseline, results, listener);
             Optional<ReferenceBuild.Session> comparison =
                     reference.map(other -> other.compare(job, results, runner, time, jobs));
-            List<PlannedRun> trials =
-                    plan.cases().stream().map(scenarios::trial).toList();
-            comparison.ifPresent(active -> resumeComparison(trials, results, active));
+            List<PlannedRun> plannedRuns =
+                    plan.entries().stream().map(scenarios::plan).toList();
+            comparison.ifPresent(active -> resumeComparison(plannedRuns, results, active));
             runner.resume(
-                    trials,
+                    plannedRuns,
                     jobs,
                     results,
                     time,
-                    (trial, result) -> comparison.isPresent()
-                            ? compare(trial, result.against(baseline), keep, results, comparison.get())
+                    (planned, result) -> comparison.isPresent()
+                            ? compare(planned, result.against(baseline), keep, results, comparison.get())
                             : keep.apply(result.against(baseline)),
                     listener);
             if (comparison.isPresent()) {
@@ -216,21 +216,21 @@ public final class Campaign {
 
     /** Continues the undecided findings of the cache, and those in the results that the cache lacks. */
     private static void resumeComparison(
-            List<PlannedRun> trials, ResultFile results, ReferenceBuild.Session comparison) {
+            List<PlannedRun> plannedRuns, ResultFile results, ReferenceBuild.Session comparison) {
         comparison.resume();
         for (RunSummary saved : results.latest()) {
-            trials.stream()
-                    .filter(trial -> saved.isUndecided() && trial.key().equals(saved.key()))
-                    .forEach(trial -> comparison.add(CampaignComparison.origin(trial), trial.settings(), saved));
+            plannedRuns.stream()
+                    .filter(planned -> saved.isUndecided() && planned.key().equals(saved.key()))
+                    .forEach(planned -> comparison.add(CampaignComparison.origin(planned), planned.settings(), saved));
         }
     }
 
     /** A finding is saved first. If the campaign is killed during the comparison, it stays undecided. */
     private static RunSummary compare(
-            PlannedRun trial, RunSummary result, KeepPolicy keep, ResultFile results, ReferenceBuild.Session comparison)
+            PlannedRun planned, RunSummary result, KeepPolicy keep, ResultFile results, ReferenceBuild.Session comparison)
             throws InterruptedException {
         RunSummary saved = results.add(keep.apply(comparison.prepare(result)));
-        comparison.add(CampaignComparison.origin(trial), trial.settings(), saved);
+        comparison.add(CampaignComparison.origin(planned), planned.settings(), saved);
         comparison.advance(() -> {});
         return results.latest(List.of(saved.key())).get(0);
     }
@@ -245,7 +245,7 @@ public final class Campaign {
     private Optional<String> checkReuse(CampaignSources scenarios, CampaignPlan plan, ResultFile file) {
         List<RunSummary> done =
                 file.latest().stream().filter(RunSummary::hasVerdict).toList();
-        Set<RunKey> planned = plan.cases().stream().map(PlanEntry::key).collect(Collectors.toSet());
+        Set<RunKey> planned = plan.entries().stream().map(PlanEntry::key).collect(Collectors.toSet());
         String programs = done.stream()
                 .filter(result ->
                         result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))

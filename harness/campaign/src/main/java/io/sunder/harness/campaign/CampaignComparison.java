@@ -33,15 +33,15 @@ final class CampaignComparison implements ComparedJob {
             ResultFile results,
             ResultListener listener) {
         this.sources = sources;
-        this.planned = plan.cases().stream().map(PlanEntry::key).collect(Collectors.toSet());
+        this.planned = plan.entries().stream().map(PlanEntry::key).collect(Collectors.toSet());
         this.shard = shard;
         this.baseline = baseline;
         this.results = results;
         this.listener = listener;
     }
 
-    static Origin origin(PlannedRun trial) {
-        Scenario scenario = trial.settings().scenario();
+    static Origin origin(PlannedRun run) {
+        Scenario scenario = run.settings().scenario();
         String defects = scenario.cluster().properties().getOrDefault(BuiltInBroker.DEFECT_PROPERTY, "");
         return new Origin(scenario.name() + " " + scenario.target() + " " + defects, 0, scenario.seed());
     }
@@ -54,8 +54,8 @@ final class CampaignComparison implements ComparedJob {
     @Override
     public Optional<RunSettings> recreate(Origin origin) {
         return sources.settings().keySet().stream()
-                .map(name -> sources.trial(new PlanEntry(name, origin.seed(), name)))
-                .filter(trial -> origin(trial).equals(origin))
+                .map(name -> sources.plan(new PlanEntry(name, origin.seed(), name)))
+                .filter(run -> origin(run).equals(origin))
                 .map(PlannedRun::settings)
                 .findFirst();
     }

@@ -58,12 +58,12 @@ final class CampaignSources {
     }
 
     /** Returns every scenario with every seed, ordered by seed, so that a short budget reaches all scenarios. */
-    List<PlanEntry> cases(Seeds seeds) {
-        List<PlanEntry> cases = new ArrayList<>();
+    List<PlanEntry> entries(Seeds seeds) {
+        List<PlanEntry> entries = new ArrayList<>();
         for (long seed : seeds.values()) {
-            byName.forEach((name, source) -> cases.add(new PlanEntry(name, seed, source.location)));
+            byName.forEach((name, source) -> entries.add(new PlanEntry(name, seed, source.location)));
         }
-        return cases;
+        return entries;
     }
 
     /** Returns the {@linkplain SettingsFile#describe description of the settings} by scenario name. */
@@ -108,7 +108,7 @@ final class CampaignSources {
                 .distinct();
     }
 
-    PlannedRun trial(PlanEntry planned) {
+    PlannedRun plan(PlanEntry planned) {
         RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario())).settings;
         Scenario seeded = settings.scenario().withSeed(planned.seed());
         String text = "# as run by: sunder campaign\n" + settings.text();

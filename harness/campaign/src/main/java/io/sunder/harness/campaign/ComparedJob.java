@@ -33,7 +33,7 @@ public interface ComparedJob {
     /**
      * Saves a result that the comparison has produced, or that an earlier job has left undecided.
      *
-     * @return the result under its key in this job, which none of the job's own cases has
+     * @return the result under its key in this job, which none of the job's own runs has
      */
     RunSummary add(RunSummary result);
 

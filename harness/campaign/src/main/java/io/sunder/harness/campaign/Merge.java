@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. Cases of an
- * unfinished or missing shard count as not run, so that a failed machine never makes a campaign pass.
+ * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. The runs of an
+ * unfinished or missing shard count as not done, so that a failed machine never makes a campaign pass.
  */
 public final class Merge {
     private static final String MARKER = "merged.json";
@@ -110,7 +110,7 @@ public final class Merge {
         return first.hunted();
     }
 
-    /** Returns the shards that are missing or have cases left. A hunt's shard must have a result and have ended. */
+    /** Returns the shards that are missing or have runs left. A hunt's shard must have a result and have ended. */
     public List<WorkShard> unfinished() {
         int count = first.shard().count();
         Set<WorkShard> finished = shards.stream()
@@ -148,7 +148,7 @@ public final class Merge {
                             && !all.results().contains(result));
             CampaignReport report = all.withBaseline(baseline)
                     .withShortfalls(
-                            failedElsewhere ? List.of("a shard has a failed case that is not in the plan") : List.of())
+                            failedElsewhere ? List.of("a shard has a failed run that is not in the plan") : List.of())
                     .withRemarks(Stream.concat(Stream.of(describe()), all.remarks().stream())
                             .toList());
             return directory.summarize(
@@ -184,7 +184,7 @@ public final class Merge {
                 all.add(new RunStore(shard.path).copy(result.against(baseline), runs));
             }
         }
-        // Earlier calls may have left a case in two shards. The last result counts, so failures go last.
+        // Earlier calls may have left results of one run in two shards. The last result counts, so failures go last.
         all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
                 .thenComparing(result -> result.category() == Category.FAILED));
         runs.unlink();

@@ -40,7 +40,7 @@ public record WorkShard(int number, int count) {
     }
 
     /**
-     * Returns this shard's cases in their original order. Cases are assigned round-robin after sorting by scenario. In
+     * Returns this shard's entries in their original order. Entries are assigned round-robin after sorting by scenario. In
      * seed order, with as many scenarios as shards, one shard would get all runs of the slowest scenario.
      */
     public List<PlanEntry> of(List<PlanEntry> all) {

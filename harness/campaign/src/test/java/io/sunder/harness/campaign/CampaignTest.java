@@ -63,7 +63,7 @@ class CampaignTest {
                 .extracting(RunSummary::category)
                 .containsExactly(Category.AS_EXPECTED, Category.FAILED, Category.AS_EXPECTED);
         assertThat(directory.resolve("results/junit.xml")).content().contains("failures=\"1\"");
-        assertThat(directory.resolve("results/summary.html")).content().contains("3 of 3 cases run");
+        assertThat(directory.resolve("results/summary.html")).content().contains("3 of 3 runs done");
         assertThat(directory.resolve("results/runs/quickstart").toFile().list()).hasSize(1);
     }
 

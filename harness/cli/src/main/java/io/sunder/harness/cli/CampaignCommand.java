@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "A run counts as expected if it has the verdict that its scenario expects, apart from known findings.",
             "Exit code: 1 if a verdict was not expected, else 255 after harness errors, else 2 if a verdict is unknown,",
-            "cases were not run, or a comparison with the reference is undecided, else 0."
+            "runs are missing, or a comparison with the reference is undecided, else 0."
         })
 final class CampaignCommand implements Callable<Integer> {
     @Spec
@@ -87,7 +87,7 @@ final class CampaignCommand implements Callable<Integer> {
     @Option(
             names = "--shard",
             paramLabel = "K/N",
-            description = "Run the K-th of N shares of the cases, such as 3/10; 'sunder merge' joins the directories.")
+            description = "Run the K-th of N shares of the runs, such as 3/10; 'sunder merge' joins the directories.")
     private WorkShard shard = WorkShard.ALL;
 
     @Mixin

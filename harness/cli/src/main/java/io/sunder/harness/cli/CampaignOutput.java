@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 
 /** Prints the progress and the summary of a campaign. */
 public final class CampaignOutput implements ResultListener {
-    private static final int MAX_LISTED_CASES = 3;
+    private static final int MAX_LISTED_RUNS = 3;
 
     private final Console console;
     private final TimeBudget budget;
@@ -44,7 +44,7 @@ public final class CampaignOutput implements ResultListener {
     private int done;
     private int planned;
 
-    /** Creates a listener that reports the exit code after each result, for the case of an interrupt. */
+    /** Creates a listener that reports the exit code after each result, for the run of an interrupt. */
     CampaignOutput(Console console, TimeBudget budget, IntConsumer exitCodeSoFar) {
         this.console = console;
         this.budget = budget;
@@ -55,18 +55,18 @@ public final class CampaignOutput implements ResultListener {
     public void planned(List<RunSummary> earlier, int remaining) {
         results.addAll(earlier);
         planned = remaining;
-        console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "case")
+        console.print("campaign   " + GuaranteeText.counted(earlier.size() + remaining, "run")
                 + (earlier.isEmpty() ? "" : ", " + earlier.size() + " of them already done"));
     }
 
     @Override
-    public void started(PlannedRun trial) {
-        startTimes.put(trial.key(), budget.elapsed());
+    public void started(PlannedRun run) {
+        startTimes.put(run.key(), budget.elapsed());
     }
 
     @Override
-    public void completed(PlannedRun trial, RunSummary result) {
-        startTimes.remove(trial.key());
+    public void completed(PlannedRun run, RunSummary result) {
+        startTimes.remove(run.key());
         results.add(result);
         done++;
         exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
@@ -106,7 +106,7 @@ public final class CampaignOutput implements ResultListener {
     @Override
     public void tick() {
         List<ScreenLine> lines = new ArrayList<>();
-        lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " cases, "
+        lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " runs, "
                 + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
         results.stream()
                 .collect(Collectors.groupingBy(RunSummary::category, TreeMap::new, Collectors.counting()))
@@ -162,17 +162,17 @@ public final class CampaignOutput implements ResultListener {
                 .map(result -> result.key() + ": "
                         + result.reason().lines().findFirst().orElse(""))
                 .toList();
-        summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_CASES);
-        summary.addAll(Rank.ESSENTIAL, "warning", report.warnings(), MAX_LISTED_CASES);
-        // An unfinished shard of a hunt counts as a case, even if its first episode has a result.
+        summary.addAll(Rank.ESSENTIAL, "because", reasons, MAX_LISTED_RUNS);
+        summary.addAll(Rank.ESSENTIAL, "warning", report.warnings(), MAX_LISTED_RUNS);
+        // An unfinished shard of a hunt counts as a missing run, even if its first episode has a result.
         int notRun = Math.max(
                 report.plan().notRun(report.results()).size(),
-                report.plan().cases().size() - report.results().size());
+                report.plan().entries().size() - report.results().size());
         if (notRun > 0) {
             summary.add(
                     Rank.ESSENTIAL,
                     "missing",
-                    notRun + " of " + report.plan().cases().size() + " cases not run"
+                    notRun + " of " + report.plan().entries().size() + " runs not done"
                             + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
         }
         summary.addAll(Rank.ESSENTIAL, "missing", report.shortfalls(), 2);
@@ -208,7 +208,7 @@ public final class CampaignOutput implements ResultListener {
         return exitCode(report.outcome());
     }
 
-    /** Returns the worst exit code. An expected verdict counts as valid, and a case that was not run as unknown. */
+    /** Returns the worst exit code. An expected verdict counts as valid, and a missing run as unknown. */
     public static int exitCode(List<RunSummary> results, int planned) {
         return exitCode(CampaignOutcome.of(results, results.size() >= planned));
     }

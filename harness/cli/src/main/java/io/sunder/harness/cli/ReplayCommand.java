@@ -115,7 +115,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         Reproduction reproduction = reproduction(saved);
         saved.exactScenario().ifPresent(scenario -> reproduction.expectExactly(saved.directory()));
-        Validation.require(trial(saved, 1).settings());
+        Validation.require(plannedRun(saved, 1).settings());
         try (Console console = verbosity.open(json);
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             console.print("replay    " + saved.directory() + "  ("
@@ -125,7 +125,7 @@ final class ReplayCommand implements Callable<Integer> {
             ParallelRunner runner = new ParallelRunner(shutdown.runs());
             for (int number = 1; number <= times && !runner.isStopped(); number++) {
                 console.progress("replay " + number + " of " + times);
-                Optional<RunSummary> replay = reproduction.replay(runner, trial(saved, number));
+                Optional<RunSummary> replay = reproduction.replay(runner, plannedRun(saved, number));
                 console.print(replay.isPresent() ? reproduction.lastRow(times) : "stopped");
                 replay.flatMap(reproduction::comparison)
                         .ifPresent(comparison -> SimulationSummary.labelled("", comparison.lines())
@@ -165,12 +165,12 @@ final class ReplayCommand implements Callable<Integer> {
                         number < times
                                 && reproduction.replays().stream().limit(1).allMatch(RunSummary::hasVerdict);
                         number++) {
-                    RunSettings settings = saved.trial(
+                    RunSettings settings = saved.plan(
                                     scenario.withSeed(scenario.seed() + number), options.store.directory)
                             .settings();
-                    PlannedRun trial = PlannedRun.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
+                    PlannedRun planned = PlannedRun.of(debug.applyTo(settings.withUnmodifiedTarget(target.getKey())));
                     reproduction
-                            .replay(runner, trial.withFollowUp(FollowUp.REPORT))
+                            .replay(runner, planned.withFollowUp(FollowUp.REPORT))
                             .ifPresent(replay -> console.print(reproduction.lastRow(times)));
                 }
             }
@@ -187,13 +187,13 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /** A simulation that is not an exact replay gets another seed each time, because it would only repeat itself. */
-    private PlannedRun trial(SavedRun saved, int number) {
+    private PlannedRun plannedRun(SavedRun saved, int number) {
         Scenario scenario = saved.exactScenario().orElseGet(() -> saved.scenario(options.exact));
         boolean variesSeed =
                 saved.runtime().replaysExactly() && saved.exactScenario().isEmpty();
-        PlannedRun trial = saved.trial(
+        PlannedRun planned = saved.plan(
                 variesSeed ? scenario.withSeed(scenario.seed() + number - 1) : scenario, options.store.directory);
-        return PlannedRun.of(debug.applyTo(trial.settings())).withFollowUp(FollowUp.REPORT);
+        return PlannedRun.of(debug.applyTo(planned.settings())).withFollowUp(FollowUp.REPORT);
     }
 
     private static void saveConfirmation(SavedRun saved, Reproduction reproduction, Console console) {
@@ -256,7 +256,7 @@ final class ReplayCommand implements Callable<Integer> {
                             saved.runtime(), saved.schedule().concrete()))));
         }
 
-        /** Prepares the runtime, and says how the trials will differ from the run. */
+        /** Prepares the runtime, and says how the replays will differ from the run. */
         void prepare(SavedRun saved, Console console) {
             if (saved.modified() && saved.simulated().isPresent()) {
                 console.note(

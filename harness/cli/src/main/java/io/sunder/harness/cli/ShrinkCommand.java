@@ -68,14 +68,14 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--times",
             paramLabel = "N",
             description =
-                    "Number of trials of the original, at least 3 on real nodes, and the maximum per candidate. The result is confirmed by"
+                    "Number of runs of the original, at least 3 on real nodes, and the maximum per candidate. The result is confirmed by"
                             + " up to twice as many. In simulation: the number of seeds per candidate for a rare race (default: ${DEFAULT-VALUE}).")
     private int times = 5;
 
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "The directory for trials and results (default: shrink-ANOMALY in the run directory).")
+            description = "The directory for runs and results (default: shrink-ANOMALY in the run directory).")
     private Optional<Path> folder = Optional.empty();
 
     @Mixin
@@ -105,7 +105,7 @@ final class ShrinkCommand implements Callable<Integer> {
             if (simulated.isPresent()) {
                 console.print("          in simulation first; with --runtime, the search stays on real nodes");
                 simulated.get().run().runtime().prepare(console);
-                console.progress("running the first trial");
+                console.progress("starting the first run");
                 ShrinkReport report =
                         simulated.get().shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
                 if (report.history().isPresent()) {
@@ -119,7 +119,7 @@ final class ShrinkCommand implements Callable<Integer> {
                 }
                 console.print("          not shown in simulation; searching on real nodes");
             }
-            console.progress("running the first trial");
+            console.progress("starting the first run");
             boolean anew = fresh.enabled || simulated.isPresent();
             return conclude(
                     task.shrink(runner, directory, anew, time, new ShrinkProgress(console)),
@@ -147,7 +147,7 @@ final class ShrinkCommand implements Callable<Integer> {
         onRealNodes.ifPresent(rate -> summary.add(
                 Rank.ESSENTIAL,
                 "evidence",
-                "shown in " + rate.hits() + " of " + rate.trials() + " runs on real nodes"));
+                "shown in " + rate.hits() + " of " + rate.runs() + " runs on real nodes"));
         console.conclude(summary);
         return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
     }
@@ -203,14 +203,14 @@ final class ShrinkCommand implements Callable<Integer> {
         @Override
         public void completed(RunSummary result, Proportion rate, Duration remaining) {
             long seconds = Math.max(0, remaining.toSeconds());
-            console.detail(("trial     " + result.status().json() + "  " + result.message()).stripTrailing());
+            console.detail(("run       " + result.status().json() + "  " + result.message()).stripTrailing());
             console.progress(String.format(
                     Locale.ROOT,
-                    "last trial %s in %.0f s, shown %d of %d; %s left",
+                    "last run %s in %.0f s, shown %d of %d; %s left",
                     result.status().json(),
                     result.seconds(),
                     rate.hits(),
-                    rate.trials(),
+                    rate.runs(),
                     seconds >= 120 ? (seconds + 30) / 60 + " min" : seconds + " s"));
         }
 

@@ -1,3 +1,3 @@
-/** Many runs: campaigns, hunts, shrinking and crash points choose trials, and a summary reports their results. */
+/** Many runs: campaigns, hunts, shrinking and crash points choose runs, and a summary reports their results. */
 @org.jspecify.annotations.NullMarked
 package io.sunder.harness.search;

@@ -88,7 +88,7 @@ class FalseGreensTest {
 
         campaign(options + " --seeds 1..2").expect(ExitCode.USAGE, "cannot determine whether");
         campaign(options + " --seeds 1..3").expect(ExitCode.USAGE, "cannot determine whether");
-        campaign(options + " --seeds 1..2 --fresh").expect(ExitCode.UNKNOWN, "2 of 2 cases not run");
+        campaign(options + " --seeds 1..2 --fresh").expect(ExitCode.UNKNOWN, "2 of 2 runs not done");
     }
 
     @ParameterizedTest
@@ -222,7 +222,7 @@ class FalseGreensTest {
 
         Invocation quiet = campaign("--target target-broker --seeds 1..2 --quiet");
 
-        quiet.expect(ExitCode.UNKNOWN, "1 of 2 cases not run");
-        assertThat(quiet.output()).startsWith("UNKNOWN  not all cases have run; 1 run: 1 as expected\n");
+        quiet.expect(ExitCode.UNKNOWN, "1 of 2 runs not done");
+        assertThat(quiet.output()).startsWith("UNKNOWN  not all runs are done; 1 run: 1 as expected\n");
     }
 }

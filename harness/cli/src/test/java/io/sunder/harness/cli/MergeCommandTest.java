@@ -59,12 +59,12 @@ class MergeCommandTest {
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a --folder ~all"));
         start("b", "--shard 2/2");
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a ~b --folder ~all"));
-        assertThat(folder.resolve("all/summary.html")).content().contains("2 of 3 cases run", "unfinished: 2/2");
+        assertThat(folder.resolve("all/summary.html")).content().contains("2 of 3 runs done", "unfinished: 2/2");
         addResult("b", "quickstart", 2, Status.VALID);
         assertEquals(ExitCode.VALID, sunder("merge ~b ~a --folder ~all --compare ~all"));
         assertThat(folder.resolve("all/summary.html"))
                 .content()
-                .contains("3 of 3 cases run", "Compared with", "0 of 3");
+                .contains("3 of 3 runs done", "Compared with", "0 of 3");
     }
 
     @Test

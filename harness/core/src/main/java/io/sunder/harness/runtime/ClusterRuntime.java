@@ -64,7 +64,7 @@ public interface ClusterRuntime {
         return true;
     }
 
-    /** Returns whether a scenario and a seed determine the history, so that one trial replaces a rate. */
+    /** Returns whether a scenario and a seed determine the history, so that one run replaces a rate. */
     default boolean replaysExactly() {
         return false;
     }

@@ -18,14 +18,14 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
      * @param symptom such as {@code lost-write}
      * @param omittedFaults the ids of the faults that only a simulation can inject
      */
-    public record ConfirmationAttempt(String nodes, String symptom, int hits, int trials, List<String> omittedFaults) {
+    public record ConfirmationAttempt(String nodes, String symptom, int hits, int runs, List<String> omittedFaults) {
         public ConfirmationAttempt {
             omittedFaults = List.copyOf(omittedFaults);
         }
 
         private String describe() {
             return (hits > 0 ? "confirmed on " + nodes + " in " : "not confirmed on " + nodes + ": shown in ")
-                    + hits + " of " + trials + " (" + symptom + ")"
+                    + hits + " of " + runs + " (" + symptom + ")"
                     + (omittedFaults.isEmpty()
                             ? ""
                             : ", without the simulation-only faults " + String.join(", ", omittedFaults));
@@ -46,16 +46,16 @@ public record Confirmation(List<ConfirmationAttempt> attempts) {
     public Confirmation plus(ConfirmationAttempt more) {
         List<ConfirmationAttempt> all = new ArrayList<>();
         int hits = more.hits;
-        int trials = more.trials;
+        int runs = more.runs;
         for (ConfirmationAttempt earlier : attempts) {
             if (earlier.nodes.equals(more.nodes) && earlier.symptom.equals(more.symptom)) {
                 hits += earlier.hits;
-                trials += earlier.trials;
+                runs += earlier.runs;
             } else {
                 all.add(earlier);
             }
         }
-        all.add(new ConfirmationAttempt(more.nodes, more.symptom, hits, trials, more.omittedFaults));
+        all.add(new ConfirmationAttempt(more.nodes, more.symptom, hits, runs, more.omittedFaults));
         return new Confirmation(all);
     }
 

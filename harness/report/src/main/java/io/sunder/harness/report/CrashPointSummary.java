@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record CrashPointSummary(
         String headline, List<Window> windows, List<String> undecided, List<String> coverage, List<Step> cycle) {
-    /** The directory in the run that has the summary, the trials and the scenarios of the windows. */
+    /** The directory in the run that has the summary, the runs with crashes and the scenarios of the windows. */
     public static final String DIRECTORY = "crash-points";
 
     private static final String FILE = "summary.json";

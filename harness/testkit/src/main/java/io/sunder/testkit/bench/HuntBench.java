@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures how long a default hunt in simulation takes to find each mutant of Kafka, or each planted defect.",
             "A violation is a hit only if the same episode does not have it without the defect.",
-            "Trials that are already in --folder are not repeated, so it can run in parts and on several machines."
+            "Hunts that are already in --folder are not repeated, so it can run in parts and on several machines."
         })
 public final class HuntBench implements Callable<Integer> {
     @Option(
@@ -55,7 +55,7 @@ public final class HuntBench implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "20m",
             description =
-                    "CPU time per trial, of Sunder and its workers together (default: ${DEFAULT-VALUE}, which is 10 minutes on two cores).")
+                    "CPU time per hunt, of Sunder and its workers together (default: ${DEFAULT-VALUE}, which is 10 minutes on two cores).")
     private Duration budget = Duration.ZERO;
 
     @Option(
@@ -68,7 +68,7 @@ public final class HuntBench implements Callable<Integer> {
     @Option(
             names = "--cold",
             description =
-                    "Start new workers for each trial, as a user's hunt does. Otherwise trials share warm workers.")
+                    "Start new workers for each hunt, as a user's hunt does. Otherwise hunts share warm workers.")
     private boolean cold;
 
     @Option(
@@ -76,7 +76,7 @@ public final class HuntBench implements Callable<Integer> {
             paramLabel = "DIR",
             defaultValue = "store/bench-hunt",
             description =
-                    "Directory for the trials and their findings; use a new one for a new build (default: ${DEFAULT-VALUE}).")
+                    "Directory for the hunts and their findings; use a new one for a new build (default: ${DEFAULT-VALUE}).")
     private Path outputDirectory = Path.of("");
 
     @Override
@@ -88,14 +88,14 @@ public final class HuntBench implements Callable<Integer> {
         System.out.println(HuntFigures.heading());
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             for (String defect : defects) {
-                List<Outcome> trials = trials(defect, shutdown.runs());
+                List<Outcome> outcomes = outcomes(defect, shutdown.runs());
                 if (shutdown.runs().isStopped()) {
                     return ExitCode.UNKNOWN;
                 }
-                System.out.println(HuntFigures.row(defect, trials));
+                System.out.println(HuntFigures.row(defect, outcomes));
                 if (!defect.equals(TimedHunt.NONE)) {
                     String kind = Mutant.named(defect).isPresent() ? "mutants" : "planted defects";
-                    medians.computeIfAbsent(kind, title -> new ArrayList<>()).add(HuntFigures.median(trials));
+                    medians.computeIfAbsent(kind, title -> new ArrayList<>()).add(HuntFigures.median(outcomes));
                 }
             }
         }
@@ -117,24 +117,24 @@ public final class HuntBench implements Callable<Integer> {
     }
 
     /** Returns the saved outcome of each seed, or measures it if it can still change the median. */
-    private List<Outcome> trials(String defect, OngoingRuns runs) throws IOException, InterruptedException {
-        List<Outcome> trials = new ArrayList<>();
+    private List<Outcome> outcomes(String defect, OngoingRuns runs) throws IOException, InterruptedException {
+        List<Outcome> outcomes = new ArrayList<>();
         for (long seed : seeds.values()) {
             Path directory = outputDirectory.resolve(
                     defect + "-seed" + seed + "-jobs" + jobs + "-" + budget.toSeconds() + "s" + (cold ? "-cold" : ""));
             Optional<Outcome> saved = TimedHunt.saved(directory);
-            long misses = trials.stream().filter(trial -> !trial.hit()).count();
+            long misses = outcomes.stream().filter(outcome -> !outcome.hit()).count();
             boolean needed =
                     defect.equals(TimedHunt.NONE) || 2 * misses < seeds.values().size();
             if (saved.isPresent()) {
-                trials.add(saved.get());
+                outcomes.add(saved.get());
             } else if (needed && !runs.isStopped()) {
                 if (cold) {
                     SimulationWorker.stopIdle();
                 }
-                trials.add(new TimedHunt(defect, seed, jobs, budget, directory).run(runs));
+                outcomes.add(new TimedHunt(defect, seed, jobs, budget, directory).run(runs));
             }
         }
-        return trials;
+        return outcomes;
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Formats the table of {@link HuntBench}. In every median, a trial without a hit counts as the most expensive. */
+/** Formats the table of {@link HuntBench}. In every median, a hunt without a hit counts as the most expensive. */
 final class HuntFigures {
     private static final String ROW = "%-34s %6s %9s %8s %9s %8s %8s  %s";
     private static final Duration GOAL = Duration.ofMinutes(10);
@@ -20,17 +20,17 @@ final class HuntFigures {
         return ROW.formatted("defect", "CPU s", "elapsed s", "episodes", "effective", "hits", "untraced", "anomalies");
     }
 
-    /** Returns the trial with the median CPU time. */
-    static Outcome median(List<Outcome> trials) {
-        return trials.stream()
-                .sorted(Comparator.comparing((Outcome trial) -> !trial.hit())
-                        .thenComparing(trial -> trial.cost().cpu()))
+    /** Returns the hunt with the median CPU time. */
+    static Outcome median(List<Outcome> outcomes) {
+        return outcomes.stream()
+                .sorted(Comparator.comparing((Outcome outcome) -> !outcome.hit())
+                        .thenComparing(outcome -> outcome.cost().cpu()))
                 .toList()
-                .get(trials.size() / 2);
+                .get(outcomes.size() / 2);
     }
 
-    static String row(String defect, List<Outcome> trials) {
-        Outcome median = median(trials);
+    static String row(String defect, List<Outcome> outcomes) {
+        Outcome median = median(outcomes);
         String bound = median.hit() ? "" : ">";
         return ROW.formatted(
                         defect,
@@ -38,8 +38,8 @@ final class HuntFigures {
                         bound + median.cost().wall().toSeconds(),
                         bound + median.episodes(),
                         Mutant.named(defect).isPresent() ? median.effective() : "-",
-                        trials.stream().filter(Outcome::hit).count() + " of " + trials.size(),
-                        trials.stream().mapToInt(Outcome::untraced).sum(),
+                        outcomes.stream().filter(Outcome::hit).count() + " of " + outcomes.size(),
+                        outcomes.stream().mapToInt(Outcome::untraced).sum(),
                         String.join(", ", median.anomalies()))
                 .strip();
     }

@@ -38,7 +38,7 @@ final class TimedHunt {
     static final String NONE = "none";
 
     /**
-     * The content of {@code trial.json}.
+     * The content of {@code outcome.json}.
      *
      * @param anomalies the traced anomalies; empty if the budget was exhausted first
      * @param cost the cost up to the hit, or of the whole hunt
@@ -94,12 +94,12 @@ final class TimedHunt {
         return cpuBudget.multipliedBy(10);
     }
 
-    /** Returns the outcome that was saved in a trial's directory. */
+    /** Returns the outcome that was saved in a hunt's directory. */
     static Optional<Outcome> saved(Path directory) {
-        return JsonFile.read(directory.resolve("trial.json"), Outcome.class);
+        return JsonFile.read(directory.resolve("outcome.json"), Outcome.class);
     }
 
-    /** Runs the trial from its start, and saves its outcome unless it is stopped. */
+    /** Runs the hunt from its start, and saves its outcome unless it is stopped. */
     Outcome run(OngoingRuns runs) throws IOException, InterruptedException {
         DirectoryTree.delete(settings.directory());
         Files.createDirectories(settings.directory());
@@ -110,7 +110,7 @@ final class TimedHunt {
         }
         Outcome outcome = hit.orElse(new Outcome(List.of(), spent, episodes.get(), effective.get(), untraced.get()));
         if (!runs.isStopped()) {
-            JsonFile.write(settings.directory().resolve("trial.json"), outcome);
+            JsonFile.write(settings.directory().resolve("outcome.json"), outcome);
         }
         return outcome;
     }

@@ -46,7 +46,7 @@ final class CorpusCommands {
             return new Corpus(directory.orElseGet(() -> CacheDirectory.find().resolve("saved-runs")));
         }
 
-        List<CorpusEntry> cases() {
+        List<CorpusEntry> entries() {
             List<CorpusEntry> all = CorpusEntry.all();
             for (String prefix : prefixes) {
                 if (all.stream().noneMatch(one -> one.name().startsWith(prefix))) {
@@ -77,12 +77,12 @@ final class CorpusCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            List<CorpusEntry> cases = selection.cases();
+            List<CorpusEntry> entries = selection.entries();
             List<RunSummary> results = new ArrayList<>();
             try (Console console = StandardOutput.console();
                     GracefulShutdown shutdown = new GracefulShutdown()) {
                 Runtimes.forExactReplay().prepare(console);
-                selection.corpus().save(cases, fresh, jobs.count(), shutdown.runs(), (trial, result) -> {
+                selection.corpus().save(entries, fresh, jobs.count(), shutdown.runs(), (planned, result) -> {
                     results.add(result);
                     console.print(describe(result));
                 });
@@ -129,7 +129,7 @@ final class CorpusCommands {
         @Override
         public Integer call() {
             CorpusTable table = new CorpusTable(file);
-            List<CorpusRow> rows = selection.corpus().check(selection.cases());
+            List<CorpusRow> rows = selection.corpus().check(selection.entries());
             List<String> changes =
                     rows.stream().flatMap(row -> table.change(row).stream()).toList();
             changes.forEach(System.out::println);

@@ -30,49 +30,49 @@ public final class Corpus {
     }
 
     /**
-     * Runs the cases that have no complete run of their current scenario.
+     * Runs the entries that have no complete run of their current scenario.
      *
-     * @param fresh whether to run the other cases too
+     * @param fresh whether to run the other entries too
      * @param jobs the number of simulations at a time; a run on processes depends on timing, so it runs alone
      */
-    public void save(List<CorpusEntry> cases, boolean fresh, int jobs, OngoingRuns runs, ResultListener listener)
+    public void save(List<CorpusEntry> entries, boolean fresh, int jobs, OngoingRuns runs, ResultListener listener)
             throws InterruptedException {
-        Map<Boolean, List<PlannedRun>> byParallel = cases.stream()
-                .map(one -> one.trial(directory))
-                .filter(trial -> fresh || !isSaved(trial))
+        Map<Boolean, List<PlannedRun>> byParallel = entries.stream()
+                .map(one -> one.plan(directory))
+                .filter(planned -> fresh || !isSaved(planned))
                 .collect(Collectors.partitioningBy(
-                        trial -> trial.settings().runtime().parallelism().isPresent()));
-        ParallelRunner runner = new ParallelRunner(runs, (trial, created) -> execute(trial, runs), System::nanoTime);
+                        planned -> planned.settings().runtime().parallelism().isPresent()));
+        ParallelRunner runner = new ParallelRunner(runs, (planned, created) -> execute(planned, runs), System::nanoTime);
         runner.runAll(Objects.requireNonNull(byParallel.get(true)), jobs, listener);
         runner.runAll(Objects.requireNonNull(byParallel.get(false)), 1, listener);
     }
 
-    private boolean isSaved(PlannedRun trial) {
-        RunDirectory run = run(trial.key().scenario());
+    private boolean isSaved(PlannedRun planned) {
+        RunDirectory run = run(planned.key().scenario());
         return Files.exists(run.path().resolve(COMPLETE))
-                && ScenarioFile.text(run.scenario()).contains(trial.settings().text());
+                && ScenarioFile.text(run.scenario()).contains(planned.settings().text());
     }
 
-    private RunSummary execute(PlannedRun trial, OngoingRuns runs) throws InterruptedException {
-        RunDirectory run = run(trial.key().scenario());
+    private RunSummary execute(PlannedRun planned, OngoingRuns runs) throws InterruptedException {
+        RunDirectory run = run(planned.key().scenario());
         RunException.wrapIo(run.path() + " cannot be replaced", () -> {
             if (Files.exists(run.scenario())) {
                 DirectoryTree.delete(run.path());
             }
             Files.createDirectories(run.path());
         });
-        RunSettings settings = trial.settings();
+        RunSettings settings = planned.settings();
         RunResult result = runs.conclude(settings, run, runs.record(settings, run));
         if (!runs.isStopped()) {
             RunDirectory.write(run.path().resolve(COMPLETE), "");
         }
-        return RunSummary.of(trial.key(), settings.scenario().expected(), result);
+        return RunSummary.of(planned.key(), settings.scenario().expected(), result);
     }
 
-    /** Checks the saved runs with the current code, in parallel. Returns a row for each case, in the same order. */
-    public List<CorpusRow> check(List<CorpusEntry> cases) {
-        return cases.parallelStream()
-                .map(one -> isSaved(one.trial(directory))
+    /** Checks the saved runs with the current code, in parallel. Returns a row for each entry, in the same order. */
+    public List<CorpusRow> check(List<CorpusEntry> entries) {
+        return entries.parallelStream()
+                .map(one -> isSaved(one.plan(directory))
                         ? CorpusRow.of(one.name(), run(one.name()))
                         : CorpusRow.without(one.name(), "not saved"))
                 .toList();

@@ -29,18 +29,18 @@ import java.util.Optional;
  * @param defect the mutant or planted defect that is switched on
  */
 public record CorpusEntry(String name, String text, Optional<String> defect) {
-    /** Returns a case for each library scenario, each planted defect with a scenario, and each mutant. */
+    /** Returns an entry for each library scenario, each planted defect with a scenario, and each mutant. */
     public static List<CorpusEntry> all() {
-        List<CorpusEntry> cases = new ArrayList<>();
+        List<CorpusEntry> entries = new ArrayList<>();
         for (String name : ScenarioLibrary.names()) {
-            cases.add(new CorpusEntry(name, ScenarioLibrary.text(name).orElseThrow(), Optional.empty()));
+            entries.add(new CorpusEntry(name, ScenarioLibrary.text(name).orElseThrow(), Optional.empty()));
         }
         DefectCatalogue.ofBuiltInBroker()
                 .defects()
                 .forEach(planted ->
-                        planted.scenarioText().ifPresent(text -> cases.add(with("planted-", planted.id(), text))));
-        Mutant.all().forEach(mutant -> cases.add(with("mutant-", mutant.name(), mutant.scenarioText())));
-        return cases;
+                        planted.scenarioText().ifPresent(text -> entries.add(with("planted-", planted.id(), text))));
+        Mutant.all().forEach(mutant -> entries.add(with("mutant-", mutant.name(), mutant.scenarioText())));
+        return entries;
     }
 
     private static CorpusEntry with(String prefix, String defect, String text) {
@@ -53,8 +53,8 @@ public record CorpusEntry(String name, String text, Optional<String> defect) {
         return builtInClient ? Runtimes.forExactReplay() : Runtimes.byDefault();
     }
 
-    /** Returns the trial. Its text has no comments, so that it changes only if the run does. */
-    PlannedRun trial(Path store) {
+    /** Returns the planned run. Its text has no comments, so that it changes only if the run does. */
+    PlannedRun plan(Path store) {
         List<String> defects = defect.stream().toList();
         Scenario written = ScenarioFile.parse(name, text, cluster -> DefectCatalogue.plant(cluster, defects));
         Scenario scenario = defects.isEmpty() ? written : written.withTarget(DefectCatalogue.targetWith(defects));

@@ -11,8 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The result of the self-test for one planted defect.
  *
- * @param with the trial of its scenario with the defect
- * @param without the trial of its scenario without the defect
+ * @param with the run of its scenario with the defect
+ * @param without the run of its scenario without the defect
  */
 public record DefectResult(PlantedDefect defect, GradedRun with, GradedRun without) {
     /** Returns whether the expected anomaly was found. */
@@ -20,7 +20,7 @@ public record DefectResult(PlantedDefect defect, GradedRun with, GradedRun witho
         return with.grade() == Grade.CORRECT;
     }
 
-    /** Returns whether both trials had the correct result. */
+    /** Returns whether both runs had the correct result. */
     public boolean passed() {
         return found() && without.grade() == Grade.CORRECT;
     }

@@ -30,7 +30,7 @@ public final class DefectRuns {
     private final ParallelRunner runner;
     private final Path store;
 
-    /** Creates trials whose runs go into the subdirectories {@code with} and {@code without} of a store. */
+    /** Saves the runs in the subdirectories {@code with} and {@code without} of a store. */
     public DefectRuns(ParallelRunner runner, Path store) {
         this.runner = runner;
         this.store = store;
@@ -44,9 +44,9 @@ public final class DefectRuns {
      */
     public List<DefectResult> run(List<PlantedDefect> defects, int jobs, Consumer<DefectResult> progress)
             throws InterruptedException {
-        List<PlannedRun> trials = defects.stream()
+        List<PlannedRun> plannedRuns = defects.stream()
                 .filter(defect -> defect.scenarioText().isPresent())
-                .flatMap(defect -> Stream.of(trial(defect, true), trial(defect, false)))
+                .flatMap(defect -> Stream.of(plannedRun(defect, true), plannedRun(defect, false)))
                 .toList();
         Map<RunKey, RunSummary> completed = new HashMap<>();
         List<DefectResult> results = new ArrayList<>();
@@ -61,14 +61,14 @@ public final class DefectRuns {
             }
         };
         reportCompleted.run();
-        runner.runAll(trials, jobs, (trial, result) -> {
-            completed.put(trial.key(), result);
+        runner.runAll(plannedRuns, jobs, (planned, result) -> {
+            completed.put(planned.key(), result);
             reportCompleted.run();
         });
         return results;
     }
 
-    /** Returns the result of a defect, or empty if one of its two trials has not ended. */
+    /** Returns the result of a defect, or empty if one of its two runs has not ended. */
     private static Optional<DefectResult> result(PlantedDefect defect, Map<RunKey, RunSummary> completed) {
         if (defect.scenarioText().isEmpty()) {
             String text = "the library has no scenario " + defect.scenario();
@@ -92,7 +92,7 @@ public final class DefectRuns {
         return graded;
     }
 
-    private PlannedRun trial(PlantedDefect defect, boolean planted) {
+    private PlannedRun plannedRun(PlantedDefect defect, boolean planted) {
         String text = defect.scenarioText().orElseThrow();
         Scenario scenario = ScenarioFile.parse(
                 defect.scenario(),

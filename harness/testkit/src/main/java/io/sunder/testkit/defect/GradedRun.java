@@ -6,10 +6,10 @@ import io.sunder.harness.campaign.runs.Symptom;
 import java.util.stream.Collectors;
 
 /**
- * One trial of the self-test, compared with the result that it must have.
+ * One run of the self-test, compared with the result that it must have.
  *
  * @param text the verdict in one phrase, such as {@code invalid: 23 lost-write}, or the reason why there is none
- * @param seconds the duration of the trial
+ * @param seconds the duration of the run
  */
 public record GradedRun(Grade grade, String text, double seconds) {
     public enum Grade {

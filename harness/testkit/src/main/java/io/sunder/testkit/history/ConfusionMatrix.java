@@ -39,25 +39,25 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
      */
     public record Misjudged(Path file, String complaint) {}
 
-    static ConfusionMatrix of(List<Sample> trials) {
+    static ConfusionMatrix of(List<Sample> samples) {
         Map<AnomalyKind, List<Sample>> byKind = new EnumMap<>(AnomalyKind.class);
         List<Misjudged> saved = new ArrayList<>();
-        for (Sample trial : trials) {
-            byKind.computeIfAbsent(trial.planted().kind(), kind -> new ArrayList<>())
-                    .add(trial);
-            saved.addAll(trial.saved());
+        for (Sample sample : samples) {
+            byKind.computeIfAbsent(sample.planted().kind(), kind -> new ArrayList<>())
+                    .add(sample);
+            saved.addAll(sample.saved());
         }
         List<KindRow> rows = new ArrayList<>();
-        byKind.forEach((kind, trialsOfKind) -> rows.add(row(kind, trialsOfKind)));
-        long alarms = trials.stream().filter(trial -> !trial.alarms().isEmpty()).count();
-        return new ConfusionMatrix(rows, trials.size(), alarms, saved);
+        byKind.forEach((kind, samplesOfKind) -> rows.add(row(kind, samplesOfKind)));
+        long alarms = samples.stream().filter(sample -> !sample.alarms().isEmpty()).count();
+        return new ConfusionMatrix(rows, samples.size(), alarms, saved);
     }
 
-    private static KindRow row(AnomalyKind kind, List<Sample> trials) {
+    private static KindRow row(AnomalyKind kind, List<Sample> samples) {
         Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);
-        trials.forEach(trial -> trial.alsoFound().forEach((other, count) -> also.merge(other, count, Long::sum)));
+        samples.forEach(sample -> sample.alsoFound().forEach((other, count) -> also.merge(other, count, Long::sum)));
         return new KindRow(
-                kind, trials.size(), trials.stream().filter(Sample::found).count(), also);
+                kind, samples.size(), samples.stream().filter(Sample::found).count(), also);
     }
 
     public long planted() {

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /**
  * Generates valid histories, plants one anomaly in a copy of each, and checks both. Histories are written to files, as
- * in a real run. A seed determines the trials, regardless of the number of CPUs.
+ * in a real run. A seed determines the samples, regardless of the number of CPUs.
  */
 public final class SelfTest {
     private static final int MAX_ATTEMPTS = 2_000;
@@ -44,12 +44,12 @@ public final class SelfTest {
     }
 
     /**
-     * Runs the trials in parallel.
+     * Checks the samples in parallel.
      *
      * @param count the number of mutated histories, divided evenly among the kinds; as many valid ones are checked
      * @param work an existing directory for temporary files
      * @param keep the directory for histories that get a wrong verdict; created if needed
-     * @param progress receives the number of completed trials, from several threads
+     * @param progress receives the number of completed samples, from several threads
      */
     public static ConfusionMatrix run(int count, long seed, Path work, Path keep, IntConsumer progress) {
         return run(count, seed, work, keep, progress, verdict -> verdict);
@@ -63,14 +63,14 @@ public final class SelfTest {
         return ConfusionMatrix.of(IntStream.range(0, count)
                 .parallel()
                 .mapToObj(i -> {
-                    Sample trial = test.trial(i);
+                    Sample sample = test.sample(i);
                     progress.accept(done.incrementAndGet());
-                    return trial;
+                    return sample;
                 })
                 .toList());
     }
 
-    private Sample trial(int number) {
+    private Sample sample(int number) {
         Mutator mutator = Mutators.all().get(number % Mutators.all().size());
         Random random = new Random(seed * 1_000_003 + number);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -84,7 +84,7 @@ public final class SelfTest {
             if (mutation.isPresent()) {
                 Verdict before = check(number + "-valid", original);
                 if (!examplesAreFull(before, mutation.get().planted())) {
-                    return trial(number, original, before, mutation.get());
+                    return sample(number, original, before, mutation.get());
                 }
             }
         }
@@ -97,7 +97,7 @@ public final class SelfTest {
         return before.count(planted.kind(), planted.anomalyClass()) >= Findings.DEFAULT_EXAMPLES;
     }
 
-    private Sample trial(int number, GeneratedHistory original, Verdict before, Mutator.Mutation mutation) {
+    private Sample sample(int number, GeneratedHistory original, Verdict before, Mutator.Mutation mutation) {
         Mutator.Planted planted = mutation.planted();
         Verdict after = check(number + "-" + planted.kind().json(), mutation.history());
         Map<AnomalyKind, Long> also = new EnumMap<>(AnomalyKind.class);

@@ -69,7 +69,7 @@ class HuntBenchIT {
             Duration cpu = Duration.ofSeconds(hit ? seconds[seed - 1] : 1200);
             JsonFile.write(
                     Files.createDirectory(folder.resolve(defect + "-seed" + seed + "-jobs2-1200s"))
-                            .resolve("trial.json"),
+                            .resolve("outcome.json"),
                     new Outcome(
                             hit ? List.of("lost-write") : List.of(), new SearchCost(cpu.dividedBy(2), cpu), 7, 3, 0));
         }

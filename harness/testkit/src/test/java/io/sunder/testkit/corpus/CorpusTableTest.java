@@ -61,7 +61,7 @@ class CorpusTableTest {
         Corpus corpus = new Corpus(directory);
         CorpusEntry saved = new CorpusEntry("a", "name: a", Optional.empty());
         RunDirectory run = RunDirectory.of(Files.createDirectory(directory.resolve("a")));
-        Files.writeString(run.scenario(), saved.trial(directory).settings().text());
+        Files.writeString(run.scenario(), saved.plan(directory).settings().text());
         List<CorpusRow> rows = new ArrayList<>(corpus.check(List.of(saved)));
         Files.writeString(run.path().resolve(Corpus.COMPLETE), "");
         rows.addAll(corpus.check(List.of(new CorpusEntry("a", "name: a\nseed: 2", Optional.empty()), saved)));

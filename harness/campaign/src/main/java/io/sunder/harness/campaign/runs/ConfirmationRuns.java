@@ -30,7 +30,7 @@ public final class ConfirmationRuns {
     public String confirm(Path directory, Symptom symptom) throws InterruptedException {
         try {
             SavedRun run = SavedRun.open(directory.toString(), directory).on(Runtimes.byDefault());
-            List<RunSummary> replays = replay(run.trial(run.scenario(false), directory.resolve(nodes())), symptom);
+            List<RunSummary> replays = replay(run.plan(run.scenario(false), directory.resolve(nodes())), symptom);
             Proportion rate = symptom.rate(replays);
             run.recordConfirmation(symptom, rate);
             return describe(rate, replays, run.omittedFaults());
@@ -39,24 +39,24 @@ public final class ConfirmationRuns {
         }
     }
 
-    List<RunSummary> replay(PlannedRun trial, Symptom symptom) throws InterruptedException {
-        return sample(attempt -> trial, symptom, results -> results.size() >= REPLAYS);
+    List<RunSummary> replay(PlannedRun planned, Symptom symptom) throws InterruptedException {
+        return sample(attempt -> planned, symptom, results -> results.size() >= REPLAYS);
     }
 
-    /** Runs the trials with the numbers from 0 until one shows a symptom, at most {@code limit} of them. */
-    public List<RunSummary> untilShown(IntFunction<PlannedRun> trials, int limit, Symptom symptom)
+    /** Runs the attempts with the numbers from 0 until one shows a symptom, at most {@code limit} of them. */
+    public List<RunSummary> untilShown(IntFunction<PlannedRun> attempts, int limit, Symptom symptom)
             throws InterruptedException {
         return sample(
-                trials,
+                attempts,
                 symptom,
                 results -> results.size() >= limit || results.stream().anyMatch(symptom::isShownBy));
     }
 
-    private List<RunSummary> sample(IntFunction<PlannedRun> trials, Symptom symptom, Predicate<List<RunSummary>> enough)
+    private List<RunSummary> sample(IntFunction<PlannedRun> attempts, Symptom symptom, Predicate<List<RunSummary>> enough)
             throws InterruptedException {
         List<RunSummary> replays = new ArrayList<>();
         while (!enough.test(replays) && !outOfTime.getAsBoolean()) {
-            Optional<RunSummary> replay = runner.sample(trials.apply(replays.size()), runner.executor());
+            Optional<RunSummary> replay = runner.sample(attempts.apply(replays.size()), runner.executor());
             if (replay.isEmpty()) {
                 break;
             }
@@ -76,12 +76,12 @@ public final class ConfirmationRuns {
             return "not tried on " + nodes() + ", because the hunt ended; use sunder replay --runtime "
                     + Runtimes.byDefault().name();
         }
-        if (rate.trials() == 0) {
+        if (rate.runs() == 0) {
             return "no replay on " + nodes() + " reached a verdict: "
                     + replays.get(0).reason();
         }
         return (rate.hits() > 0 ? "confirmed on " + nodes() + " in " : "not confirmed on " + nodes() + ": shown in ")
-                + rate.hits() + " of " + rate.trials()
+                + rate.hits() + " of " + rate.runs()
                 + (omittedFaults.isEmpty()
                         ? ""
                         : ", without the simulation-only faults " + String.join(", ", omittedFaults));

@@ -15,7 +15,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 
 /**
- * An exclusive lock on a directory of results. Two processes in one directory would run every trial twice and delete
+ * An exclusive lock on a directory of results. Two processes in one directory would perform every run twice and delete
  * each other's runs. The operating system releases the lock when the process exits.
  */
 public final class DirectoryLock implements AutoCloseable {

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
- * Runs trials, several at a time. An exception in a trial becomes the result of that trial, with the status
- * {@link Status#HARNESS_ERROR}, and the other trials continue. Thread-safe.
+ * Executes planned runs, several at a time. An exception in a run becomes the result of that run, with the status
+ * {@link Status#HARNESS_ERROR}, and the other runs continue. Thread-safe.
  */
 public final class ParallelRunner {
     private static final long TICK_MILLIS = 500;
@@ -38,23 +38,23 @@ public final class ParallelRunner {
     private final RunExecutor executor;
     private final LongSupplier nanoTime;
 
-    /** The work between a trial's verdict and the saving of its result. */
+    /** The work between a run's verdict and the saving of its result. */
     @FunctionalInterface
     public interface Conclusion {
         /** Returns the result to save, and deletes the files of its run that are not needed. Must be thread-safe. */
-        RunSummary apply(PlannedRun trial, RunSummary result) throws InterruptedException;
+        RunSummary apply(PlannedRun planned, RunSummary result) throws InterruptedException;
     }
 
-    /** Creates a runner that starts a fresh cluster for each trial. {@link OngoingRuns#stop} stops the runner. */
+    /** Creates a runner that starts a fresh cluster for each run. {@link OngoingRuns#stop} stops the runner. */
     public ParallelRunner(OngoingRuns runs) {
         this(runs, RunExecutor.freshClusters(runs), System::nanoTime);
     }
 
     /**
-     * Creates a runner with another way to execute trials.
+     * Creates a runner with another way to execute runs.
      *
-     * @param executor executes the trials for which no executor is given; thread-safe if several jobs use it
-     * @param nanoTime the monotonic clock that times the trials
+     * @param executor executes the runs for which no executor is given; thread-safe if several jobs use it
+     * @param nanoTime the monotonic clock that times the runs
      */
     public ParallelRunner(OngoingRuns runs, RunExecutor executor, LongSupplier nanoTime) {
         this.runs = runs;
@@ -62,7 +62,7 @@ public final class ParallelRunner {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns whether the runner was stopped. It starts no more trials then. */
+    /** Returns whether the runner was stopped. It starts no more runs then. */
     public boolean isStopped() {
         return runs.isStopped();
     }
@@ -73,35 +73,35 @@ public final class ParallelRunner {
     }
 
     /**
-     * Runs one trial on the calling thread, as a sample of a rate.
+     * Executes one run on the calling thread, as a sample of a rate.
      *
      * @return empty if the runner was stopped, even if the partial run showed an anomaly: counting only the partial
      *     runs with anomalies would bias the rate
      */
-    public Optional<RunSummary> sample(PlannedRun trial, RunExecutor executor) throws InterruptedException {
-        return run(trial, executor, result -> false);
+    public Optional<RunSummary> sample(PlannedRun planned, RunExecutor executor) throws InterruptedException {
+        return run(planned, executor, result -> false);
     }
 
     /**
-     * Runs the trials in order of the list, {@code jobs} at a time, until all have ended or the runner is stopped.
+     * Executes the runs in order of the list, {@code jobs} at a time, until all have ended or the runner is stopped.
      * Unlike {@link #resume}, this method saves no results.
      */
-    public void runAll(List<PlannedRun> trials, int jobs, ResultListener listener) throws InterruptedException {
-        listener.planned(List.of(), trials.size());
-        TrialQueue queue =
-                new TrialQueue(trials, new TimeBudget(TimeBudget.UNLIMITED), (trial, result) -> result, listener);
+    public void runAll(List<PlannedRun> plannedRuns, int jobs, ResultListener listener) throws InterruptedException {
+        listener.planned(List.of(), plannedRuns.size());
+        RunQueue queue =
+                new RunQueue(plannedRuns, new TimeBudget(TimeBudget.UNLIMITED), (planned, result) -> result, listener);
         runJobs(jobs, () -> queue, queue::tick);
     }
 
     /**
-     * Runs the trials that have no result in the file, and appends their results. A trial that ended in a harness error
+     * Executes the runs that have no result in the file, and appends their results. A run that ended in a harness error
      * is run again, because the problem with the machine may be fixed by now.
      *
-     * @param budget no trial starts after it is exhausted
+     * @param budget no run starts after it is exhausted
      * @param conclusion called on the job's thread
      */
     public void resume(
-            List<PlannedRun> trials,
+            List<PlannedRun> plannedRuns,
             int jobs,
             ResultFile file,
             TimeBudget budget,
@@ -109,21 +109,21 @@ public final class ParallelRunner {
             ResultListener listener)
             throws InterruptedException {
         List<RunSummary> earlier = file
-                .latest(trials.stream().map(PlannedRun::key).toList())
+                .latest(plannedRuns.stream().map(PlannedRun::key).toList())
                 .stream()
                 .filter(RunSummary::hasVerdict)
                 .toList();
         Set<RunKey> done = earlier.stream().map(RunSummary::key).collect(Collectors.toSet());
         List<PlannedRun> remaining =
-                trials.stream().filter(trial -> !done.contains(trial.key())).toList();
+                plannedRuns.stream().filter(planned -> !done.contains(planned.key())).toList();
         listener.planned(earlier, remaining.size());
-        TrialQueue queue = new TrialQueue(
-                remaining, budget, (trial, result) -> file.add(conclusion.apply(trial, result)), listener);
+        RunQueue queue = new RunQueue(
+                remaining, budget, (planned, result) -> file.add(conclusion.apply(planned, result)), listener);
         runJobs(jobs, () -> queue, queue::tick);
     }
 
     /**
-     * Runs jobs in parallel. Each job runs the trials of its source until there are no more or the runner is stopped.
+     * Runs jobs in parallel. Each job executes the runs of its source until there are no more or the runner is stopped.
      * If a source throws an exception, this method stops all runs, waits for the other jobs, and rethrows it.
      *
      * @param sources called once for each job, on the job's thread
@@ -161,15 +161,15 @@ public final class ParallelRunner {
     private boolean runJob(RunSource source) throws InterruptedException {
         try (source) {
             while (!isStopped()) {
-                Optional<PlannedRun> trial = source.next();
-                if (trial.isEmpty()) {
+                Optional<PlannedRun> planned = source.next();
+                if (planned.isEmpty()) {
                     break;
                 }
                 // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
                 Optional<RunSummary> result =
-                        run(trial.get(), source.executor(), partial -> partial.status() == Status.INVALID);
+                        run(planned.get(), source.executor(), partial -> partial.status() == Status.INVALID);
                 if (result.isPresent()) {
-                    source.completed(trial.get(), result.get());
+                    source.completed(planned.get(), result.get());
                 }
             }
             return true;
@@ -185,7 +185,7 @@ public final class ParallelRunner {
     }
 
     /** Returns empty, and deletes the run directory, if the runner was stopped and the result does not count. */
-    private Optional<RunSummary> run(PlannedRun trial, RunExecutor executor, Predicate<RunSummary> countsIfStopped)
+    private Optional<RunSummary> run(PlannedRun planned, RunExecutor executor, Predicate<RunSummary> countsIfStopped)
             throws InterruptedException {
         if (isStopped()) {
             return Optional.empty();
@@ -194,15 +194,15 @@ public final class ParallelRunner {
         AtomicReference<RunDirectory> created = new AtomicReference<>();
         RunSummary result;
         try {
-            result = executor.execute(trial, created::set);
+            result = executor.execute(planned, created::set);
         } catch (RuntimeException e) {
             String message = e instanceof SunderException ? String.valueOf(e.getMessage()) : "unexpected error: " + e;
             // A stop ends a run with an exception too.
             if (!(e instanceof SunderException) && !isStopped()) {
-                printStackTrace(trial.key(), e);
+                printStackTrace(planned.key(), e);
             }
             RunDirectory directory = created.get();
-            result = RunSummary.of(trial.key(), Status.HARNESS_ERROR, trial.expected(), Map.of(), message)
+            result = RunSummary.of(planned.key(), Status.HARNESS_ERROR, planned.expected(), Map.of(), message)
                     .withRunPath(directory == null ? "" : directory.path().toString());
         }
         if (isStopped() && !countsIfStopped.test(result)) {
@@ -213,21 +213,21 @@ public final class ParallelRunner {
     }
 
     /** Uses standard error, because the run's directory may not exist yet, and a search may delete it. */
-    private static void printStackTrace(RunKey trial, RuntimeException error) {
+    private static void printStackTrace(RunKey key, RuntimeException error) {
         String stackTrace = ExceptionUtils.getStackTrace(error);
         System.err.print(SecretSettings.maskedText(
-                "sunder: unexpected error in " + trial.scenario() + " seed " + trial.seed() + ": " + stackTrace));
+                "sunder: unexpected error in " + key.scenario() + " seed " + key.seed() + ": " + stackTrace));
     }
 
-    /** A fixed list of trials that all jobs share. */
-    private final class TrialQueue implements RunSource {
-        private final Iterator<PlannedRun> trials;
+    /** A fixed list of runs that all jobs share. */
+    private final class RunQueue implements RunSource {
+        private final Iterator<PlannedRun> plannedRuns;
         private final TimeBudget budget;
         private final Conclusion save;
         private final ResultListener listener;
 
-        TrialQueue(List<PlannedRun> trials, TimeBudget budget, Conclusion save, ResultListener listener) {
-            this.trials = trials.iterator();
+        RunQueue(List<PlannedRun> plannedRuns, TimeBudget budget, Conclusion save, ResultListener listener) {
+            this.plannedRuns = plannedRuns.iterator();
             this.budget = budget;
             this.save = save;
             this.listener = listener;
@@ -235,12 +235,12 @@ public final class ParallelRunner {
 
         @Override
         public synchronized Optional<PlannedRun> next() {
-            if (!trials.hasNext() || budget.isExhausted()) {
+            if (!plannedRuns.hasNext() || budget.isExhausted()) {
                 return Optional.empty();
             }
-            PlannedRun trial = trials.next();
-            listener.started(trial);
-            return Optional.of(trial);
+            PlannedRun planned = plannedRuns.next();
+            listener.started(planned);
+            return Optional.of(planned);
         }
 
         @Override
@@ -249,10 +249,10 @@ public final class ParallelRunner {
         }
 
         @Override
-        public void completed(PlannedRun trial, RunSummary result) throws InterruptedException {
-            RunSummary saved = save.apply(trial, result);
+        public void completed(PlannedRun planned, RunSummary result) throws InterruptedException {
+            RunSummary saved = save.apply(planned, result);
             synchronized (this) {
-                listener.completed(trial, saved);
+                listener.completed(planned, saved);
             }
         }
 

@@ -11,13 +11,13 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
  * @param settings the scenario, and where and how to run it
  */
 public record PlannedRun(RunKey key, RunSettings settings) {
-    /** Returns a trial whose key is the name and seed of its scenario. */
+    /** Returns a planned run whose key is the name and seed of its scenario. */
     public static PlannedRun of(RunSettings settings) {
         return new PlannedRun(
                 new RunKey(settings.scenario().name(), settings.scenario().seed()), settings);
     }
 
-    /** Returns this trial with another amount of work after its verdict, if it is simulated. */
+    /** Returns this run with another amount of work after its verdict, if it is simulated. */
     public PlannedRun withFollowUp(FollowUp followUp) {
         return new PlannedRun(key, settings.withSimulation(settings.simulation().withFollowUp(followUp)));
     }

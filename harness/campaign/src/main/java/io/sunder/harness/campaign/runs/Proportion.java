@@ -3,11 +3,11 @@ package io.sunder.harness.campaign.runs;
 import java.util.Locale;
 
 /**
- * The number of hits in independent trials.
+ * The number of hits in independent runs.
  *
- * @param hits from 0 to {@code trials}
+ * @param hits from 0 to {@code runs}
  */
-public record Proportion(int hits, int trials) {
+public record Proportion(int hits, int runs) {
     /** The 97.5 % quantile of the standard normal distribution. */
     private static final double Z = 1.959963984540054;
 
@@ -15,33 +15,33 @@ public record Proportion(int hits, int trials) {
     private static final double TOLERANCE = 1 + 1e-7;
 
     public Proportion {
-        if (hits < 0 || hits > trials) {
-            throw new IllegalArgumentException(hits + " of " + trials);
+        if (hits < 0 || hits > runs) {
+            throw new IllegalArgumentException(hits + " of " + runs);
         }
     }
 
     /** A 95 % confidence interval of the true rate. Both bounds are in [0, 1]. */
     public record Interval(double low, double high) {}
 
-    /** Returns Wilson's score interval (E. B. Wilson, 1927), which is accurate for few trials, or [0, 1] for none. */
+    /** Returns Wilson's score interval (E. B. Wilson, 1927), which is accurate for few runs, or [0, 1] for none. */
     public Interval interval() {
-        if (trials == 0) {
+        if (runs == 0) {
             return new Interval(0, 1);
         }
-        double rate = (double) hits / trials;
+        double rate = (double) hits / runs;
         double square = Z * Z;
-        double middle = rate + square / (2 * trials);
-        double halfWidth = Z * Math.sqrt(rate * (1 - rate) / trials + square / (4.0 * trials * trials));
-        double all = 1 + square / trials;
+        double middle = rate + square / (2 * runs);
+        double halfWidth = Z * Math.sqrt(rate * (1 - rate) / runs + square / (4.0 * runs * runs));
+        double all = 1 + square / runs;
         double low = hits == 0 ? 0 : (middle - halfWidth) / all;
-        double high = hits == trials ? 1 : (middle + halfWidth) / all;
+        double high = hits == runs ? 1 : (middle + halfWidth) / all;
         return new Interval(low, high);
     }
 
     /** Returns a text such as {@code 2 of 10 (20 %, 95 % interval 6-51 %)}. */
     @Override
     public String toString() {
-        if (trials == 0) {
+        if (runs == 0) {
             return "no conclusive run";
         }
         Interval interval = interval();
@@ -49,8 +49,8 @@ public record Proportion(int hits, int trials) {
                 Locale.ROOT,
                 "%d of %d (%.0f %%, 95 %% interval %.0f-%.0f %%)",
                 hits,
-                trials,
-                100.0 * hits / trials,
+                runs,
+                100.0 * hits / runs,
                 100 * interval.low(),
                 100 * interval.high());
     }
@@ -61,10 +61,10 @@ public record Proportion(int hits, int trials) {
      */
     public double pDifferent(Proportion other) {
         int all = hits + other.hits();
-        double observed = likelihood(hits, trials, all, other.trials());
+        double observed = likelihood(hits, runs, all, other.runs());
         double sum = 0;
-        for (int k = Math.max(0, all - other.trials()); k <= Math.min(all, trials); k++) {
-            double probability = likelihood(k, trials, all, other.trials());
+        for (int k = Math.max(0, all - other.runs()); k <= Math.min(all, runs); k++) {
+            double probability = likelihood(k, runs, all, other.runs());
             if (probability <= observed * TOLERANCE) {
                 sum += probability;
             }
@@ -79,16 +79,16 @@ public record Proportion(int hits, int trials) {
     public double pLower(Proportion other) {
         int all = hits + other.hits();
         double sum = 0;
-        for (int k = Math.max(0, all - other.trials()); k <= hits; k++) {
-            sum += likelihood(k, trials, all, other.trials());
+        for (int k = Math.max(0, all - other.runs()); k <= hits; k++) {
+            sum += likelihood(k, runs, all, other.runs());
         }
         return Math.min(1, sum);
     }
 
-    /** Returns the hypergeometric probability that k of all hits are among the first {@code trials}. */
-    private static double likelihood(int k, int trials, int hits, int otherTrials) {
+    /** Returns the hypergeometric probability that k of all hits are among the first {@code runs}. */
+    private static double likelihood(int k, int runs, int hits, int otherRuns) {
         return Math.exp(
-                logChoose(trials, k) + logChoose(otherTrials, hits - k) - logChoose(trials + otherTrials, hits));
+                logChoose(runs, k) + logChoose(otherRuns, hits - k) - logChoose(runs + otherRuns, hits));
     }
 
     private static double logChoose(int n, int k) {

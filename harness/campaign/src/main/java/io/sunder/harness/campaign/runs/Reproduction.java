@@ -68,8 +68,8 @@ public final class Reproduction {
     /**
      * Runs one more replay, and deletes its run unless it is {@link #kept}. Returns empty if the runner was stopped.
      */
-    public Optional<RunSummary> replay(ParallelRunner runner, PlannedRun trial) throws InterruptedException {
-        Optional<RunSummary> replay = runner.sample(trial, runner.executor());
+    public Optional<RunSummary> replay(ParallelRunner runner, PlannedRun planned) throws InterruptedException {
+        Optional<RunSummary> replay = runner.sample(planned, runner.executor());
         replay.ifPresent(replays::add);
         replay.filter(RunSummary::hasVerdict)
                 .ifPresent(result -> original.ifPresent(
@@ -85,13 +85,13 @@ public final class Reproduction {
 
     /** Returns the replays that count, and whose run directories are kept. */
     public List<RunSummary> kept() {
-        List<RunSummary> trials = replays.stream()
+        List<RunSummary> counted = replays.stream()
                 .filter(replay -> symptom.counts(replay) || comparisons.containsKey(replay))
                 .toList();
         return keepAll
-                ? trials
+                ? counted
                 : Stream.of(true, false)
-                        .flatMap(hit -> trials.stream()
+                        .flatMap(hit -> counted.stream()
                                 .filter(replay -> (symptom.isShownBy(replay) && !hasDiverged(replay)) == hit)
                                 .limit(1))
                         .toList();
@@ -136,7 +136,7 @@ public final class Reproduction {
     /** Returns the overall rate, followed by the rate of each anomaly if there are several. */
     public List<String> summary() {
         if (!comparisons.isEmpty()) {
-            // Replays of one seed are not independent trials, so they have no rate.
+            // Replays of one seed are not independent runs, so they have no rate.
             long exact = comparisons.values().stream()
                     .filter(ReplayComparison::exact)
                     .count();
@@ -145,7 +145,7 @@ public final class Reproduction {
                     + (exact == replays.size() && rate().hits() > 0 ? ", and reproduced " + symptom : ""));
         }
         Proportion rate = rate();
-        if (rate.trials() == 0) {
+        if (rate.runs() == 0) {
             return List.of("no replay reached a verdict or tested anything; looked for " + symptom);
         }
         List<String> lines = new ArrayList<>(List.of("reproduced " + symptom + ": " + rate));
@@ -198,9 +198,9 @@ public final class Reproduction {
     }
 
     private static void put(ObjectNode node, Proportion rate) {
-        node.put("hits", rate.hits()).put("trials", rate.trials());
-        if (rate.trials() > 0) {
-            node.put("rate", (double) rate.hits() / rate.trials());
+        node.put("hits", rate.hits()).put("runs", rate.runs());
+        if (rate.runs() > 0) {
+            node.put("rate", (double) rate.hits() / rate.runs());
         }
         node.put("low", rate.interval().low()).put("high", rate.interval().high());
     }

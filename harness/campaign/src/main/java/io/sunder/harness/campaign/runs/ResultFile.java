@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The file {@code results.jsonl}: one JSON object per line, appended as each trial ends, so that interrupted work can
- * be resumed. An incomplete last line is ignored, and its trial is run again. Thread-safe. All methods throw
+ * The file {@code results.jsonl}: one JSON object per line, appended as each run ends, so that interrupted work can
+ * be resumed. An incomplete last line is ignored, and its run is repeated. Thread-safe. All methods throw
  * {@link RunException} if the file cannot be read or written, or if a complete line is not a result.
  */
 public final class ResultFile {
@@ -66,14 +66,14 @@ public final class ResultFile {
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
     }
 
-    /** Changes the latest result of a trial, and returns it. */
+    /** Changes the latest result of a run, and returns it. */
     public synchronized RunSummary update(RunKey key, UnaryOperator<RunSummary> change) {
         RunSummary saved = Objects.requireNonNull(latestByKey().get(key), key::toString);
         RunSummary changed = change.apply(saved);
         return changed.equals(saved) ? saved : add(changed);
     }
 
-    /** Removes the results of a trial. */
+    /** Removes the results of a run. */
     public synchronized void remove(RunKey key) {
         write(read().stream().filter(result -> !result.key().equals(key)).toList());
     }
@@ -167,8 +167,8 @@ public final class ResultFile {
 
     private RunException corrupt(int line, String reason, RuntimeException cause) {
         return new RunException(
-                file + ", line " + line + ", is not a trial result (" + reason
-                        + "); remove the line to run its trial again",
+                file + ", line " + line + ", is not the result of a run (" + reason
+                        + "); remove the line to repeat its run",
                 cause);
     }
 

@@ -2,22 +2,22 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.List;
 
-/** Receives the progress of a list of trials. Calls never overlap, except with those about a comparison. */
+/** Receives the progress of a list of runs. Calls never overlap, except with those about a comparison. */
 @FunctionalInterface
 public interface ResultListener {
     /**
-     * Called once, before any trial starts.
+     * Called once, before any run starts.
      *
-     * @param earlier the results of the trials that an earlier call completed
-     * @param remaining the number of trials that are still to be run
+     * @param earlier the results of the runs that an earlier call completed
+     * @param remaining the number of runs that remain
      */
     default void planned(List<RunSummary> earlier, int remaining) {}
 
-    /** Called when a trial starts. */
-    default void started(PlannedRun trial) {}
+    /** Called when a run starts. */
+    default void started(PlannedRun planned) {}
 
-    /** Called when a trial has a result. */
-    void completed(PlannedRun trial, RunSummary result);
+    /** Called when a run has a result. */
+    void completed(PlannedRun planned, RunSummary result);
 
     /** Called when the comparison with a reference has decided a finding of a result, or has added the result. */
     default void compared(RunSummary result) {}
@@ -25,6 +25,6 @@ public interface ResultListener {
     /** Called before each run of the comparison with a reference, with the state of its finding. */
     default void comparing(String state) {}
 
-    /** Called about twice a second while trials run. */
+    /** Called about twice a second while runs are in progress. */
     default void tick() {}
 }

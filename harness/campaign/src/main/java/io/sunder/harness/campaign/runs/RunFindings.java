@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The violations of a trial, and what decides whether they fail it.
+ * The violations of a run, and what decides whether they fail it.
  *
  * @param groups the violations by signature, with the tickets of the baseline that was applied last
  * @param undecided the reasons why the verdict would be unknown without the violations
@@ -36,11 +36,11 @@ public record RunFindings(
         Compared compared) {
 
     /**
-     * What the comparison with a reference has added to a trial.
+     * What the comparison with a reference has added to a run.
      *
      * @param attributions the result for each group that was compared; the keys have no ticket
      * @param seconds the duration of the runs that were made for it
-     * @param steps the number of steps of the trial's simulation; 0 on real nodes
+     * @param steps the number of steps of the run's simulation; 0 on real nodes
      */
     public record Compared(Map<ViolationGroup, FindingAttribution> attributions, double seconds, long steps) {
 
@@ -51,7 +51,7 @@ public record RunFindings(
             attributions = Map.copyOf(attributions);
         }
     }
-    /** The findings of a trial without a verdict. */
+    /** The findings of a run without a verdict. */
     public static final RunFindings NONE = new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE);
 
     public RunFindings {

@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign.runs;
 
 /**
- * Identifies a trial in a {@link ResultFile}.
+ * Identifies a run in a {@link ResultFile}.
  *
  * @param scenario the name of the scenario
  * @param seed the seed of the run; in a hunt, the number of the episode

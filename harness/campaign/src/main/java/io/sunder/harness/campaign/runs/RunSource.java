@@ -2,18 +2,18 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.Optional;
 
-/** Chooses the trials of a job of a {@link ParallelRunner}. A source that several jobs share must be thread-safe. */
+/** Chooses the runs of a job of a {@link ParallelRunner}. A source that several jobs share must be thread-safe. */
 public interface RunSource extends AutoCloseable {
-    /** Returns the next trial, or empty to finish the job. */
+    /** Returns the next run, or empty to finish the job. */
     Optional<PlannedRun> next() throws InterruptedException;
 
-    /** Returns the executor for the trials of this source. */
+    /** Returns the executor for the runs of this source. */
     RunExecutor executor();
 
     /**
-     * Receives the result of a trial, on the job's thread. Not called for a trial that was stopped without a result.
+     * Receives the result of a run, on the job's thread. Not called for a run that was stopped without a result.
      */
-    void completed(PlannedRun trial, RunSummary result) throws InterruptedException;
+    void completed(PlannedRun planned, RunSummary result) throws InterruptedException;
 
     /** Releases the job's resources, such as a reused cluster. Called on the job's thread, also after an exception. */
     @Override

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of one trial.
+ * The result of one run.
  *
  * @param status the verdict, or a harness error
  * @param expected the verdict that the scenario expects
@@ -36,10 +36,10 @@ import java.util.stream.Stream;
  * @param liveness the findings about progress, other than violations
  * @param message one sentence that says what went wrong, and why; empty if the run is valid and nothing was lost or
  *     duplicated
- * @param seconds the duration of the trial
+ * @param seconds the duration of the run
  * @param runPath the path of the run directory; empty if it was deleted or never created
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
- * @param provenance what was tested; empty if the trial has no verdict
+ * @param provenance what was tested; empty if the run has no verdict
  * @param findings the violations by signature
  */
 public record RunSummary(
@@ -65,7 +65,7 @@ public record RunSummary(
         VALID,
         INVALID,
         UNKNOWN,
-        /** The harness could not carry out the trial. This says nothing about the system under test. */
+        /** The harness could not carry out the run. This says nothing about the system under test. */
         HARNESS_ERROR;
 
         /** Returns the name in files and messages, such as {@code harness-error}. */
@@ -208,7 +208,7 @@ public record RunSummary(
         return hasOnlyUndecidedFindings() ? Category.UNKNOWN : categoryIfUndecidedFails();
     }
 
-    /** Returns whether the trial would fail only for findings that a reference may have too. */
+    /** Returns whether the run would fail only for findings that a reference may have too. */
     private boolean hasOnlyUndecidedFindings() {
         return categoryIfUndecidedFails() == Category.FAILED
                 && (expected == Status.VALID || findings.groups().stream().anyMatch(findings::isExpected))
@@ -219,7 +219,7 @@ public record RunSummary(
                                 || findings.is(FindingAttribution.Kind.UNDECIDED, group));
     }
 
-    /** Returns whether nothing but an unfinished comparison with a reference keeps the trial from passing. */
+    /** Returns whether nothing but an unfinished comparison with a reference keeps the run from passing. */
     public boolean isUndecided() {
         return hasOnlyUndecidedFindings() && findings.undecided().isEmpty();
     }
@@ -255,7 +255,7 @@ public record RunSummary(
         return status == Status.INVALID && findings.cover(violations, findings::isKnown);
     }
 
-    /** Returns the status that the trial would have without its known violations. */
+    /** Returns the status that the run would have without its known violations. */
     public Status statusWithoutKnown() {
         if (!hasOnlyKnownFindings()) {
             return status;

@@ -153,12 +153,12 @@ public record SavedRun(
 
     /** Like {@link #recordConfirmation(Symptom, Proportion)}, for any simulated run that was tried on this runtime. */
     public void recordConfirmation(Path simulatedRun, Symptom symptom, Proportion rate) {
-        if (!runtime().hasRealNodes() || rate.trials() == 0) {
+        if (!runtime().hasRealNodes() || rate.runs() == 0) {
             return;
         }
         String nodes = runtime().nodes();
         ConfirmationAttempt attempt =
-                new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.trials(), omittedFaults());
+                new ConfirmationAttempt(nodes, symptom.toString(), rate.hits(), rate.runs(), omittedFaults());
         RunException.wrapIo(
                 simulatedRun + " cannot be written",
                 () -> Confirmation.read(simulatedRun).plus(attempt).write(simulatedRun));
@@ -212,7 +212,7 @@ public record SavedRun(
                 .toList();
     }
 
-    /** Returns what a trial must show to reproduce a guarantee or an anomaly of this run. */
+    /** Returns what another run must show to reproduce a guarantee or an anomaly of this run. */
     public Symptom symptom(AnomalySelector selector) {
         return selector instanceof AnomalyKind kind
                 ? Symptom.of(kind)
@@ -232,15 +232,15 @@ public record SavedRun(
         // The schedule fixes the placement of replicas and omits faults, either of which changes a simulation.
         return simulated
                 .filter(scenario -> runtime().replaysExactly())
-                .map(scenario -> trial(scenario, directory)
+                .map(scenario -> plan(scenario, directory)
                         .settings()
                         .withRandomFaults(Clock.system())
                         .scenario())
                 .orElse(possible.planned());
     }
 
-    /** Returns a trial of a scenario with this run's runtime, link engine, images and timeouts. */
-    public PlannedRun trial(Scenario scenario, Path store) {
+    /** Plans a run of a scenario with this run's runtime, link engine, images and timeouts. */
+    public PlannedRun plan(Scenario scenario, Path store) {
         return PlannedRun.of(
                 ScheduleFile.replaySettings(schedule.run(), scenario, ScenarioWriter.textWithSecrets(scenario), store));
     }

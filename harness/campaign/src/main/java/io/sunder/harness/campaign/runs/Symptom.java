@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a trial must show to reproduce a failure. Replay, shrinking, the self-test and the hunt all use this definition
+ * What a run must show to reproduce a failure. Replay, shrinking, the self-test and the hunt all use this definition
  * of "reproduced". A harness error never shows a symptom, and does not count in a rate.
  */
 public final class Symptom {

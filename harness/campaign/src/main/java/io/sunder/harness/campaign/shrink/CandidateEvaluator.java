@@ -27,8 +27,8 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
 /**
- * Measures how often scenarios show a symptom. Every trial is appended to a {@link ResultFile}, and saved trials are
- * used before new ones are run. All decisions follow from the trials, so this file is enough to resume shrinking.
+ * Measures how often scenarios show a symptom. Every result is appended to a {@link ResultFile}, and saved results are
+ * used before new runs start. All decisions follow from the results, so this file is enough to resume shrinking.
  */
 final class CandidateEvaluator {
     private static final int MAX_CONSECUTIVE_ERRORS = 3;
@@ -47,18 +47,18 @@ final class CandidateEvaluator {
 
     private Duration lastDuration = Duration.ZERO;
     private int consecutiveErrors;
-    private int newTrials;
+    private int newRuns;
 
     /**
-     * Consecutive trials of one scenario.
+     * Consecutive runs of one scenario.
      *
      * @param seconds their total duration
      * @param lastHit the last of them that showed the symptom
-     * @param endIndex the index, among all trials of the scenario, after the last of them
-     * @param hasNewTrials false if all of them were read from the file
+     * @param endIndex the index, among all runs of the scenario, after the last of them
+     * @param hasNewRuns false if all of them were read from the file
      */
-    record TrialSample(
-            Proportion rate, double seconds, Optional<RunSummary> lastHit, int endIndex, boolean hasNewTrials) {}
+    record RunSample(
+            Proportion rate, double seconds, Optional<RunSummary> lastHit, int endIndex, boolean hasNewRuns) {}
 
     /** Ends the shrinking early. The smallest scenario so far is the result. */
     static final class ShrinkStoppedException extends RuntimeException {
@@ -75,35 +75,35 @@ final class CandidateEvaluator {
         this.file = file;
         this.budget = budget;
         this.listener = listener;
-        file.read().forEach(result -> trialsOf(result.key()).add(result));
+        file.read().forEach(result -> resultsOf(result.key()).add(result));
     }
 
     Symptom symptom() {
         return symptom;
     }
 
-    /** Requires of all later trials that their findings have the same causes as those of this trial. */
+    /** Requires of all later runs that their findings have the same causes as those of this run. */
     void requireCausesOf(RunSummary hit) {
         symptom = symptom.withCausesOf(hit);
     }
 
-    /** Returns the rate of all trials of a scenario so far. */
+    /** Returns the rate of all runs of a scenario so far. */
     Proportion rateSoFar(Scenario scenario) {
-        return symptom.rate(trialsOf(key(scenario)));
+        return symptom.rate(resultsOf(key(scenario)));
     }
 
-    /** Takes the trials of a scenario from {@code startIndex} on, and runs new ones, until their rate is sufficient. */
-    TrialSample sample(Scenario scenario, int startIndex, Predicate<Proportion> sufficient)
+    /** Takes the runs of a scenario from {@code startIndex} on, and adds new ones, until their rate is sufficient. */
+    RunSample sample(Scenario scenario, int startIndex, Predicate<Proportion> sufficient)
             throws InterruptedException {
         RunKey key = key(scenario);
-        List<RunSummary> all = trialsOf(key);
+        List<RunSummary> all = resultsOf(key);
         int savedCount = all.size();
         List<RunSummary> taken = new ArrayList<>();
         consecutiveErrors = 0;
         while (!sufficient.test(symptom.rate(taken))) {
             int index = startIndex + taken.size();
             if (index == all.size()) {
-                all.add(file.add(runTrial(scenario).withKey(key)));
+                all.add(file.add(runForVerdict(scenario).withKey(key)));
             }
             RunSummary result = all.get(index);
             taken.add(result);
@@ -115,7 +115,7 @@ final class CandidateEvaluator {
                 listener.completed(result, symptom.rate(taken), budget.remaining());
             }
         }
-        return new TrialSample(
+        return new RunSample(
                 symptom.rate(taken),
                 taken.stream().mapToDouble(RunSummary::seconds).sum(),
                 taken.stream().filter(symptom::isShownBy).reduce((first, second) -> second),
@@ -129,29 +129,29 @@ final class CandidateEvaluator {
      */
     List<RunSummary> once(List<Scenario> scenarios) throws InterruptedException {
         List<Scenario> missing = scenarios.stream()
-                .filter(scenario -> trialsOf(key(scenario)).stream().noneMatch(RunSummary::hasVerdict))
+                .filter(scenario -> resultsOf(key(scenario)).stream().noneMatch(RunSummary::hasVerdict))
                 .toList();
         List<Callable<RunSummary>> tasks = new ArrayList<>();
         missing.forEach(scenario -> tasks.add(() -> runWithinBudget(scenario).withKey(key(scenario))));
         ExecutorService pool = Executors.newCachedThreadPool();
         try {
-            for (Future<RunSummary> trial : pool.invokeAll(tasks)) {
-                RunSummary result = file.add(trial.get());
-                trialsOf(result.key()).add(result);
-                newTrials++;
+            for (Future<RunSummary> future : pool.invokeAll(tasks)) {
+                RunSummary result = file.add(future.get());
+                resultsOf(result.key()).add(result);
+                newRuns++;
                 lastDuration = Duration.ofMillis(Math.round(result.seconds() * 1_000));
                 listener.completed(result, symptom.rate(List.of(result)), budget.remaining());
             }
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause
                     ? cause
-                    : new IllegalStateException("a trial failed", e.getCause());
+                    : new IllegalStateException("a run failed", e.getCause());
         } finally {
             pool.shutdown();
         }
         List<RunSummary> results = new ArrayList<>();
         for (Scenario scenario : scenarios) {
-            List<RunSummary> all = trialsOf(key(scenario));
+            List<RunSummary> all = resultsOf(key(scenario));
             RunSummary latest = all.get(all.size() - 1);
             results.add(latest);
             runnable = symptom.isShownBy(latest) ? Optional.of(scenario) : runnable;
@@ -159,16 +159,16 @@ final class CandidateEvaluator {
         return results;
     }
 
-    /** Returns the number of trials that {@link #once} has run. */
-    int newTrials() {
-        return newTrials;
+    /** Returns the number of runs that {@link #once} has executed. */
+    int newRuns() {
+        return newRuns;
     }
 
     /**
-     * Runs a trial. Repeated harness errors or vacuous runs count as one miss only if another scenario still runs.
+     * Runs a scenario. Repeated harness errors or vacuous runs count as one miss only if another scenario still runs.
      * Otherwise the machine is at fault, and this candidate and all later ones would be rejected permanently.
      */
-    private RunSummary runTrial(Scenario scenario) throws InterruptedException {
+    private RunSummary runForVerdict(Scenario scenario) throws InterruptedException {
         RunSummary result = runWithinBudget(scenario);
         consecutiveErrors = symptom.counts(result) ? 0 : consecutiveErrors + 1;
         if (consecutiveErrors < MAX_CONSECUTIVE_ERRORS) {
@@ -190,7 +190,7 @@ final class CandidateEvaluator {
         }
     }
 
-    /** Starts no trial that would exceed the budget if it took as long as the previous one. */
+    /** Starts no run that would exceed the budget if it took as long as the previous one. */
     private RunSummary runWithinBudget(Scenario scenario) throws InterruptedException {
         if (budget.remaining().compareTo(lastDuration) < 0) {
             throw new ShrinkStoppedException("the budget is used up");
@@ -198,7 +198,7 @@ final class CandidateEvaluator {
         return rerun.run(scenario).orElseThrow(() -> new ShrinkStoppedException("stopped"));
     }
 
-    private List<RunSummary> trialsOf(RunKey key) {
+    private List<RunSummary> resultsOf(RunKey key) {
         return saved.computeIfAbsent(key, unused -> new ArrayList<>());
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.campaign.runs.Proportion;
-import io.sunder.harness.campaign.shrink.CandidateEvaluator.TrialSample;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.RunSample;
 import io.sunder.harness.campaign.shrink.ShrinkCriterion.Rating;
 import io.sunder.harness.scenario.Scenario;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The strategy for real nodes: repeats each candidate, and compares its rate with the original's. */
 final class RateStrategy implements ShrinkStrategy {
     /** The original is run up to this many times more often than requested, until it has {@link #MIN_HITS}. */
-    private static final int MAX_TRIALS_FACTOR = 4;
+    private static final int MAX_RUNS_FACTOR = 4;
 
     private static final int MIN_HITS = 3;
 
@@ -24,15 +24,15 @@ final class RateStrategy implements ShrinkStrategy {
 
     @Override
     public Evaluation original(Scenario scenario) throws InterruptedException {
-        TrialSample sample = evaluator.sample(scenario, 0, this::isMeasured);
+        RunSample sample = evaluator.sample(scenario, 0, this::isMeasured);
         criterion =
                 Optional.of(sample.rate()).filter(rate -> rate.hits() > 0).map(rate -> ShrinkCriterion.of(rate, times));
         return new Evaluation(scenario, sample, criterion.isPresent());
     }
 
     private boolean isMeasured(Proportion rate) {
-        return rate.trials() >= times * MAX_TRIALS_FACTOR
-                || (rate.trials() >= times && rate.hits() >= Math.min(times, MIN_HITS));
+        return rate.runs() >= times * MAX_RUNS_FACTOR
+                || (rate.runs() >= times && rate.hits() >= Math.min(times, MIN_HITS));
     }
 
     @Override
@@ -40,7 +40,7 @@ final class RateStrategy implements ShrinkStrategy {
         return evaluate(scenario, 0, criterion.orElseThrow());
     }
 
-    /** Uses new trials, because the few that selected the scenario may have been lucky. */
+    /** Uses new runs, because the few that selected the scenario may have been lucky. */
     @Override
     public Optional<Evaluation> confirm(Evaluation accepted) throws InterruptedException {
         return Optional.of(evaluate(
@@ -50,7 +50,7 @@ final class RateStrategy implements ShrinkStrategy {
     }
 
     private Evaluation evaluate(Scenario scenario, int startIndex, ShrinkCriterion test) throws InterruptedException {
-        TrialSample sample = evaluator.sample(scenario, startIndex, rate -> test.rate(rate) != Rating.UNDECIDED);
+        RunSample sample = evaluator.sample(scenario, startIndex, rate -> test.rate(rate) != Rating.UNDECIDED);
         return new Evaluation(scenario, sample, test.rate(sample.rate()) == Rating.GOOD);
     }
 }

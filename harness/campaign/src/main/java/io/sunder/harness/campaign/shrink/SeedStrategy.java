@@ -3,7 +3,7 @@ package io.sunder.harness.campaign.shrink;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
-import io.sunder.harness.campaign.shrink.CandidateEvaluator.TrialSample;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.RunSample;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.scenario.Scenario;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class SeedStrategy implements ShrinkStrategy {
     private Evaluation evaluate(Scenario scenario, int seeds) throws InterruptedException {
         Symptom symptom = evaluator.symptom();
         List<Scenario> seeded = seeded(scenario, seeds);
-        int earlierTrials = evaluator.newTrials();
+        int earlierRuns = evaluator.newRuns();
         List<RunSummary> results = runUntil(seeded, symptom::isShownBy);
         if (results.stream().anyMatch(RunSummary::hasVerdict)) {
             failedCandidates = 0;
@@ -100,12 +100,12 @@ final class SeedStrategy implements ShrinkStrategy {
                 results.stream().takeWhile(result -> !symptom.isShownBy(result)).count();
         Optional<RunSummary> hit = results.stream().skip(misses).findFirst();
         int hits = hit.isPresent() ? 1 : 0;
-        TrialSample sample = new TrialSample(
+        RunSample sample = new RunSample(
                 new Proportion(hits, misses + hits),
                 results.stream().mapToDouble(RunSummary::seconds).sum(),
                 hit,
                 0,
-                evaluator.newTrials() > earlierTrials);
+                evaluator.newRuns() > earlierRuns);
         return new Evaluation(hit.isPresent() ? seeded.get(misses) : scenario, sample, hit.isPresent());
     }
 }

@@ -7,9 +7,9 @@ import io.sunder.harness.campaign.runs.Proportion;
  * and its rate must not be lower by Fisher's exact test (one-sided).
  *
  * @param original how often the original scenario shows the symptom
- * @param maxTrials the maximum number of trials per candidate
+ * @param maxRuns the maximum number of runs per candidate
  */
-record ShrinkCriterion(Proportion original, int maxTrials) {
+record ShrinkCriterion(Proportion original, int maxRuns) {
     /**
      * The significance level, far above the usual 0.05. Rejecting a good candidate only makes the result larger, but a
      * weak candidate that is accepted by luck becomes the base of all later ones. At 0.1, twenty faults of which a bug
@@ -18,38 +18,38 @@ record ShrinkCriterion(Proportion original, int maxTrials) {
     private static final double ALPHA = 0.5;
 
     private static final double ROUNDING = 1e-9;
-    private static final int MAX_TRIALS_FACTOR = 10;
+    private static final int MAX_RUNS_FACTOR = 10;
 
     enum Rating {
         GOOD,
         WORSE,
-        /** More trials are needed. */
+        /** More runs are needed. */
         UNDECIDED
     }
 
     /**
-     * Returns the criterion for a measured rate with at least one hit. It allows {@code times} trials per candidate, or
+     * Returns the criterion for a measured rate with at least one hit. It allows {@code times} runs per candidate, or
      * more if the rate is so low that these could not distinguish it from zero.
      */
     static ShrinkCriterion of(Proportion original, int times) {
-        int trials = times;
-        while (trials < times * MAX_TRIALS_FACTOR
-                && !new ShrinkCriterion(original, trials).isLower(new Proportion(0, trials))) {
-            trials++;
+        int runs = times;
+        while (runs < times * MAX_RUNS_FACTOR
+                && !new ShrinkCriterion(original, runs).isLower(new Proportion(0, runs))) {
+            runs++;
         }
-        return new ShrinkCriterion(original, trials);
+        return new ShrinkCriterion(original, runs);
     }
 
-    /** Returns a criterion with twice as many trials, to confirm the final result. */
+    /** Returns a criterion with twice as many runs, to confirm the final result. */
     ShrinkCriterion stricter() {
-        return new ShrinkCriterion(original, maxTrials * 2);
+        return new ShrinkCriterion(original, maxRuns * 2);
     }
 
-    /** Rates a candidate by its trials so far. Decides as soon as no further trial could change the rating. */
+    /** Rates a candidate by its runs so far. Decides as soon as no further run could change the rating. */
     Rating rate(Proportion candidate) {
-        int remaining = Math.max(0, maxTrials - candidate.trials());
-        Proportion best = new Proportion(candidate.hits() + remaining, candidate.trials() + remaining);
-        Proportion worst = new Proportion(candidate.hits(), candidate.trials() + remaining);
+        int remaining = Math.max(0, maxRuns - candidate.runs());
+        Proportion best = new Proportion(candidate.hits() + remaining, candidate.runs() + remaining);
+        Proportion worst = new Proportion(candidate.hits(), candidate.runs() + remaining);
         if (isLower(candidate) || isLower(best)) {
             return Rating.WORSE;
         }
@@ -61,6 +61,6 @@ record ShrinkCriterion(Proportion original, int maxTrials) {
 
     /** Returns whether a lower true rate explains the candidate's missing hits better than random variation does. */
     boolean isLower(Proportion candidate) {
-        return candidate.trials() > 0 && candidate.pLower(original) <= ALPHA + ROUNDING;
+        return candidate.runs() > 0 && candidate.pLower(original) <= ALPHA + ROUNDING;
     }
 }

@@ -37,8 +37,8 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
         List<String> lines = new ArrayList<>();
         lines.add("original   " + describe(task.original()));
         lines.add(shows
-                + (result.originalRate().trials() == 0
-                        ? "no trial has finished yet"
+                + (result.originalRate().runs() == 0
+                        ? "no run has finished yet"
                         : task.describe(measured, result.originalRate())
                                 + (result.smallest().isEmpty() ? " so far" : "")));
         result.smallest().ifPresent(smallest -> {
@@ -96,7 +96,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                 decision.kept() ? "kept" : "rejected",
                 decision.step(),
                 decision.rate().hits(),
-                decision.rate().trials(),
+                decision.rate().runs(),
                 decision.seconds(),
                 scenario);
     }

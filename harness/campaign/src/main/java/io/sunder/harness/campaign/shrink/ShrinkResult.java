@@ -66,8 +66,8 @@ public record ShrinkResult(
      * The decision about one candidate.
      *
      * @param step the name of the step, such as {@code faults} or {@code time limit}
-     * @param rate how many trials of the candidate showed the symptom
-     * @param seconds the total duration of these trials
+     * @param rate how many runs of the candidate showed the symptom
+     * @param seconds the total duration of these runs
      * @param kept whether the candidate replaced the smallest scenario so far
      */
     public record Decision(String step, Scenario candidate, Proportion rate, double seconds, boolean kept) {}

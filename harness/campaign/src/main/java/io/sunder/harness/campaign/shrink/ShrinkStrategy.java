@@ -1,17 +1,17 @@
 package io.sunder.harness.campaign.shrink;
 
-import io.sunder.harness.campaign.shrink.CandidateEvaluator.TrialSample;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.RunSample;
 import io.sunder.harness.scenario.Scenario;
 import java.util.Optional;
 
-/** Decides which trials a {@link Shrinker} runs of a scenario, and whether they show the symptom well enough. */
+/** Decides how often a {@link Shrinker} runs a scenario, and whether the runs show the symptom well enough. */
 interface ShrinkStrategy {
     /**
-     * The trials of a scenario, and their conclusion.
+     * The runs of a scenario, and their conclusion.
      *
      * @param scenario the scenario to continue with; its seed may differ from the candidate's
      */
-    record Evaluation(Scenario scenario, TrialSample sample, boolean good) {}
+    record Evaluation(Scenario scenario, RunSample sample, boolean good) {}
 
     /** Evaluates the scenario to start from. Called once, before the other methods. */
     Evaluation original(Scenario scenario) throws InterruptedException;

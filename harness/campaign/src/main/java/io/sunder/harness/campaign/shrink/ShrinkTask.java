@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param run a run that shows the anomaly
  * @param anomaly the broken guarantee or the anomaly that every smaller scenario must show
  * @param exact whether to use the recorded node ids and times instead of the planned roles and events
- * @param times the number of trials of the original; in simulation, the maximum number of seeds per candidate
+ * @param times the number of runs of the original; in simulation, the maximum number of seeds per candidate
  * @param jobs the number of simulations that run at a time
  */
 public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, int times, int jobs) {
@@ -47,7 +47,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
     public ShrinkTask {
         if (!run.runtime().replaysExactly() && times < MIN_REAL_TIMES) {
             throw new UsageException("--times must be at least " + MIN_REAL_TIMES + " on real nodes, not " + times
-                    + ": fewer trials cannot compare rates");
+                    + ": fewer runs cannot compare rates");
         }
     }
 
@@ -57,7 +57,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         try {
             simulated = new ShrinkTask(run.on(Runtimes.forExactReplay()), anomaly, exact, times, jobs);
             Validation.require(
-                    simulated.run.trial(simulated.original(), run.directory()).settings());
+                    simulated.run.plan(simulated.original(), run.directory()).settings());
         } catch (ScenarioException | UsageException e) {
             return Optional.empty();
         }
@@ -69,10 +69,10 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
      */
     public Proportion confirm(Scenario scenario, ParallelRunner runner, ShrinkDirectory directory)
             throws InterruptedException {
-        PlannedRun trial = run.trial(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
+        PlannedRun planned = run.plan(ShrinkDirectory.renamed(scenario), new RunStore(directory.path()).root());
         Symptom symptom = run.symptom(anomaly);
         return symptom.rate(
-                new ConfirmationRuns(runner, runner::isStopped).untilShown(attempt -> trial, times, symptom));
+                new ConfirmationRuns(runner, runner::isStopped).untilShown(attempt -> planned, times, symptom));
     }
 
     /**
@@ -124,7 +124,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
             directory.open(identity(), fresh);
             Path store = new RunStore(directory.path()).root();
             Rerun rerun = candidate ->
-                    runner.sample(run.trial(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
+                    runner.sample(run.plan(candidate, store).withFollowUp(FollowUp.NONE), runner.executor());
             if (run.runtime().replaysExactly()) {
                 ShrinkResult result = Shrinker.forSimulation(
                                 rerun,
@@ -165,12 +165,12 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
             return result;
         }
         Optional<RunSummary> complete = runner.sample(
-                run.trial(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
-        Optional<Path> shown = complete.filter(run.symptom(anomaly)::isShownBy).map(trial -> Path.of(trial.runPath()));
+                run.plan(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
+        Optional<Path> shown = complete.filter(run.symptom(anomaly)::isShownBy).map(last -> Path.of(last.runPath()));
         Optional<String> problem = shown.isPresent()
                 ? Optional.empty()
-                : Optional.of(complete.map(trial ->
-                                "the smallest scenario did not show the anomaly again with its seed: " + trial.reason())
+                : Optional.of(complete.map(last ->
+                                "the smallest scenario did not show the anomaly again with its seed: " + last.reason())
                         .orElse("stopped"));
         return new ShrinkResult(
                 result.originalRate(),
@@ -211,7 +211,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
                 smallest,
                 String.join(
                         "\n", heading(smallest, result.rate()), command, String.join("\n", result.describeSettings())));
-        // If the original is the smallest scenario, its trials were deleted. The saved run shows the same anomaly.
+        // If the original is the smallest scenario, its runs were deleted. The saved run shows the same anomaly.
         Path evidence = result.run().filter(Files::isDirectory).orElse(run.directory());
         ShrinkReport report =
                 new ShrinkReport(this, result, command, Optional.of(directory.writeHistory(evidence, anomaly)));
@@ -226,7 +226,7 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         }
         return rate.hits() > 0
                 ? "in simulation with seed " + scenario.seed()
-                : "with none of " + rate.trials() + " seeds";
+                : "with none of " + rate.runs() + " seeds";
     }
 
     private String heading(Scenario scenario, Proportion rate) {

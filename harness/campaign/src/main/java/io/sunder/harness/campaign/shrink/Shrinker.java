@@ -7,7 +7,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.shrink.CandidateEvaluator.ShrinkStoppedException;
-import io.sunder.harness.campaign.shrink.CandidateEvaluator.TrialSample;
+import io.sunder.harness.campaign.shrink.CandidateEvaluator.RunSample;
 import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
 import io.sunder.harness.campaign.shrink.ShrinkStrategy.Evaluation;
 import io.sunder.harness.error.RunException;
@@ -34,7 +34,7 @@ import java.util.function.Function;
  * Minimizes a scenario that shows a symptom. It reduces the faults by delta debugging, and then applies the other
  * reductions greedily until none succeeds. Last, it returns settings to Kafka's defaults, again by delta debugging. A
  * {@link ShrinkStrategy} decides which candidates are good enough, and whether the result must be confirmed. The same
- * trials lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
+ * results lead to the same decisions, so a new instance on the same directory resumes an interrupted one. Each instance
  * shrinks once.
  */
 public final class Shrinker {
@@ -67,8 +67,8 @@ public final class Shrinker {
     /**
      * Creates a shrinker.
      *
-     * @param symptom what a trial must show; other anomalies are ignored
-     * @param times the number of trials of the original, and the usual maximum per candidate
+     * @param symptom what a run must show; other anomalies are ignored
+     * @param times the number of runs of the original, and the usual maximum per candidate
      * @param directory receives the result file; runs in its {@link RunStore} are deleted when no longer needed
      */
     public Shrinker(
@@ -125,7 +125,7 @@ public final class Shrinker {
 
     /**
      * Like {@link #shrink(Scenario, Scenario)}, but first tries to end the run soon after the anomaly, which makes all
-     * later trials cheaper.
+     * later runs cheaper.
      *
      * @param anomalyTimes the times at which the original run may already have had the anomaly, ascending
      */
@@ -147,7 +147,7 @@ public final class Shrinker {
                 this::reduceSettings);
     }
 
-    /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer trials. */
+    /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer runs. */
     public ShrinkResult shrinkFaults(Scenario original) throws InterruptedException {
         return minimize(original, () -> reduceFaults(smallest(), new FaultTimes(original)));
     }
@@ -280,7 +280,7 @@ public final class Shrinker {
 
     /** Records a decision, and returns {@code kept}. */
     private boolean decide(String step, Evaluation evaluation, boolean kept) {
-        TrialSample sample = evaluation.sample();
+        RunSample sample = evaluation.sample();
         if (kept) {
             accepted.addFirst(evaluation);
         } else {
@@ -289,8 +289,8 @@ public final class Shrinker {
         Decision decision = new Decision(step, evaluation.scenario(), sample.rate(), sample.seconds(), kept);
         decisions.add(decision);
         listener.decided(decision);
-        // A decision from saved trials deletes nothing, because later saved trials still need their runs.
-        if (sample.hasNewTrials()) {
+        // A decision from saved results deletes nothing, because later saved results still need their directories.
+        if (sample.hasNewRuns()) {
             // Two runs are kept, because the smallest scenario may fail its confirmation.
             runs.removeAllBut(accepted.stream()
                     .limit(2)

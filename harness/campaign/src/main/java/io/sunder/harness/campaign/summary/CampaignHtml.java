@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The HTML summary of a campaign: its outcome, one row per scenario, each unexpected case with links to its files, the
- * trend, and the settings.
+ * The HTML summary of a campaign: its outcome, one row per scenario, each unexpected result with links to its files,
+ * the trend, and the settings.
  */
 public final class CampaignHtml {
     /** The name of the file in a campaign's directory. */
@@ -40,7 +40,7 @@ public final class CampaignHtml {
                 List.of(
                         TIME.format(report.at()),
                         "seeds " + plan.seeds(),
-                        report.results().size() + " of " + plan.cases().size() + " cases run"));
+                        report.results().size() + " of " + plan.entries().size() + " runs done"));
         model.put("reasons", unexpected.stream().limit(MAX_REASONS).toList());
         model.put(
                 "moreReasons", unexpected.size() > MAX_REASONS ? List.of(unexpected.size() - MAX_REASONS) : List.of());
@@ -52,10 +52,10 @@ public final class CampaignHtml {
                         .toList());
         model.put("findings", report.findings().sections());
         model.put("grid", CampaignTrend.grid(trend.all()));
-        model.put("unexpected", cases(report, unexpected.stream()));
+        model.put("unexpected", runModels(report, unexpected.stream()));
         model.put(
                 "kept",
-                cases(
+                runModels(
                         report,
                         report.results().stream()
                                 .filter(result ->
@@ -89,11 +89,11 @@ public final class CampaignHtml {
         return row;
     }
 
-    private static List<Map<String, Object>> cases(CampaignReport report, Stream<RunSummary> results) {
-        return results.map(result -> caseModel(report, result)).toList();
+    private static List<Map<String, Object>> runModels(CampaignReport report, Stream<RunSummary> results) {
+        return results.map(result -> runModel(report, result)).toList();
     }
 
-    private static Map<String, Object> caseModel(CampaignReport report, RunSummary result) {
+    private static Map<String, Object> runModel(CampaignReport report, RunSummary result) {
         List<FileLink> files = report.files().getOrDefault(result.key(), List.of()).stream()
                 .map(Path::of)
                 .map(file -> FileLink.to(file, file.getFileName().toString()))

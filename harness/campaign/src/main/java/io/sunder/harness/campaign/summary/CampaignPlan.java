@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 /**
  * The work that a campaign was given.
  *
- * @param cases all of its cases
+ * @param entries one entry for each of its runs
  * @param seeds their seeds in the user's notation, such as {@code 1..50}
  * @param settings one line per scenario name that describes its settings, starting with the target
- * @param options the arguments that {@code sunder run} needs to run a case in the same way
+ * @param options the arguments that {@code sunder run} needs to repeat a run in the same way
  */
-public record CampaignPlan(List<PlanEntry> cases, String seeds, Map<String, String> settings, List<String> options) {
+public record CampaignPlan(List<PlanEntry> entries, String seeds, Map<String, String> settings, List<String> options) {
     public CampaignPlan {
-        cases = List.copyOf(cases);
+        entries = List.copyOf(entries);
         options = List.copyOf(options);
     }
 
@@ -36,23 +36,23 @@ public record CampaignPlan(List<PlanEntry> cases, String seeds, Map<String, Stri
         }
     }
 
-    public CampaignPlan withCases(List<PlanEntry> cases) {
-        return new CampaignPlan(cases, seeds, settings, options);
+    public CampaignPlan withEntries(List<PlanEntry> entries) {
+        return new CampaignPlan(entries, seeds, settings, options);
     }
 
     List<RunKey> keys() {
-        return cases.stream().map(PlanEntry::key).toList();
+        return entries.stream().map(PlanEntry::key).toList();
     }
 
-    /** Returns the cases that have no result in the list. */
+    /** Returns the entries that have no result in the list. */
     public List<RunKey> notRun(List<RunSummary> results) {
         Set<RunKey> run = results.stream().map(RunSummary::key).collect(Collectors.toSet());
         return keys().stream().filter(key -> !run.contains(key)).toList();
     }
 
-    /** Returns the shell command that repeats a case. */
+    /** Returns the shell command that repeats a run. */
     String command(RunKey key) {
-        String source = cases.stream()
+        String source = entries.stream()
                 .filter(planned -> planned.key().equals(key))
                 .map(PlanEntry::source)
                 .findFirst()

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  * The content of all summaries of a campaign or hunt.
  *
  * @param at the time of the report
- * @param results the results of the plan's cases, as far as they have run
- * @param files the files of each case's run, as returned by {@link RunStore#files}
+ * @param results the results of the planned runs that are done
+ * @param files the files of each run, as returned by {@link RunStore#files}
  * @param remarks additional lines for every summary
- * @param shortfalls the reasons, other than cases that were not run, why the work cannot pass even if no result fails
+ * @param shortfalls the reasons, other than missing runs, why the work cannot pass even if no result fails
  * @param comparison the comparison with an earlier campaign, if one was requested
  * @param baseline the known findings that were applied to the results
  */
@@ -45,7 +45,7 @@ public record CampaignReport(
         Optional<Comparison> comparison,
         Baseline baseline) {
 
-    private static final int MAX_NAMED_CASES = 10;
+    private static final int MAX_NAMED_RUNS = 10;
 
     public CampaignReport {
         results = List.copyOf(results);
@@ -56,7 +56,7 @@ public record CampaignReport(
 
     /**
      * Returns the current report on the results and runs in a campaign's directory. The results that a comparison with
-     * a reference has added count as cases.
+     * a reference has added count as planned runs.
      */
     public static CampaignReport of(CampaignPlan given, ResultFile file, RunStore runs) {
         Set<RunKey> planned = Set.copyOf(given.keys());
@@ -70,7 +70,7 @@ public record CampaignReport(
                                 .map(run -> run.scenario().toString())
                                 .orElse(result.key().scenario())));
         CampaignPlan plan =
-                given.withCases(Stream.concat(given.cases().stream(), added).toList());
+                given.withEntries(Stream.concat(given.entries().stream(), added).toList());
         List<RunSummary> results = file.latest(plan.keys());
         return new CampaignReport(
                 Instant.now(),
@@ -91,9 +91,9 @@ public record CampaignReport(
         return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
     }
 
-    /** Returns the worst outcome of the results. A case that was not run, or a shortfall, counts as unknown. */
+    /** Returns the worst outcome of the results. A missing run, or a shortfall, counts as unknown. */
     public CampaignOutcome outcome() {
-        return CampaignOutcome.of(results, results.size() >= plan.cases().size() && shortfalls.isEmpty());
+        return CampaignOutcome.of(results, results.size() >= plan.entries().size() && shortfalls.isEmpty());
     }
 
     /**
@@ -120,7 +120,7 @@ public record CampaignReport(
                 .findFirst()
                 .map(result -> result.key() + " " + reasonOf(result))
                 .or(() -> shortfalls.stream().findFirst())
-                .or(() -> Optional.of("not all cases have run"));
+                .or(() -> Optional.of("not all runs are done"));
     }
 
     private static String reasonOf(RunSummary result) {
@@ -200,15 +200,15 @@ public record CampaignReport(
     static List<String> notShown(List<RunSummary> all, Set<RunKey> shown) {
         List<String> lines = new ArrayList<>();
         for (Category category : List.of(Category.FAILED, Category.UNKNOWN, Category.HARNESS_ERROR)) {
-            List<String> cases = all.stream()
+            List<String> keys = all.stream()
                     .filter(result -> result.category() == category && !shown.contains(result.key()))
                     .map(result -> result.key().toString())
                     .toList();
-            if (!cases.isEmpty()) {
-                lines.add("not shown: " + cases.size() + " " + category.describe()
-                        + (cases.size() == 1 ? " case" : " cases") + " of other seeds or scenarios in this directory: "
-                        + cases.stream().limit(MAX_NAMED_CASES).collect(Collectors.joining(", "))
-                        + (cases.size() > MAX_NAMED_CASES ? " and " + (cases.size() - MAX_NAMED_CASES) + " more" : ""));
+            if (!keys.isEmpty()) {
+                lines.add("not shown: " + keys.size() + " " + category.describe()
+                        + (keys.size() == 1 ? " run" : " runs") + " of other seeds or scenarios in this directory: "
+                        + keys.stream().limit(MAX_NAMED_RUNS).collect(Collectors.joining(", "))
+                        + (keys.size() > MAX_NAMED_RUNS ? " and " + (keys.size() - MAX_NAMED_RUNS) + " more" : ""));
             }
         }
         return lines;

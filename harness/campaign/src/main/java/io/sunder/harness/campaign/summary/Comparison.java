@@ -56,7 +56,7 @@ public record Comparison(
 
         /** Returns the kind of change, such as {@code new}, {@code fixed} or {@code still failing}. */
         public String change() {
-            if (now.trials() == 0) {
+            if (now.runs() == 0) {
                 return "no verdict now";
             }
             if (earlier.hits() == 0) {
@@ -71,7 +71,7 @@ public record Comparison(
         /** States whether the difference is significant, and which anomalies are new. */
         public String assessment() {
             String significance = isSignificant() ? "significant" : "not significant";
-            return (earlier.trials() == 0 || now.trials() == 0 ? "nothing to compare with" : significance)
+            return (earlier.runs() == 0 || now.runs() == 0 ? "nothing to compare with" : significance)
                     + (newAnomalies.isEmpty() ? "" : "; not found before: " + String.join(", ", newAnomalies));
         }
 
@@ -82,9 +82,9 @@ public record Comparison(
                     change(),
                     scenario,
                     earlier.hits(),
-                    earlier.trials(),
+                    earlier.runs(),
                     now.hits(),
-                    now.trials(),
+                    now.runs(),
                     p(),
                     assessment());
         }

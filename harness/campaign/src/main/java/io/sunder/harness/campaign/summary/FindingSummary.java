@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param sections the template {@code campaign.html} reads them
  */
 public record FindingSummary(List<FindingSection> sections) {
-    private static final int MAX_NAMED_CASES = 3;
+    private static final int MAX_NAMED_RUNS = 3;
 
     /**
      * One group of findings.
@@ -38,7 +38,7 @@ public record FindingSummary(List<FindingSection> sections) {
      */
     public record FindingSection(String label, String title, List<String> lines) {}
 
-    /** A group of violations in one case. */
+    /** A group of violations in one run. */
     private record Sighting(RunSummary result, ViolationGroup group) {}
 
     /** Groups results to which the baseline has been applied: new findings by cause, and known ones by ticket. */
@@ -150,13 +150,13 @@ public record FindingSummary(List<FindingSection> sections) {
         Map<String, Long> violations = new LinkedHashMap<>();
         sightings.forEach(sighting ->
                 violations.merge(sighting.group.signature().anomaly().json(), sighting.group.count(), Long::sum));
-        List<String> cases = sightings.stream()
+        List<String> keys = sightings.stream()
                 .map(sighting -> sighting.result.key().toString())
                 .distinct()
                 .toList();
-        return RunSummary.describe(violations) + ", in " + cases.size() + (cases.size() == 1 ? " run (" : " runs (")
-                + cases.stream().limit(MAX_NAMED_CASES).collect(Collectors.joining(", "))
-                + (cases.size() > MAX_NAMED_CASES ? ", ...)" : ")");
+        return RunSummary.describe(violations) + ", in " + keys.size() + (keys.size() == 1 ? " run (" : " runs (")
+                + keys.stream().limit(MAX_NAMED_RUNS).collect(Collectors.joining(", "))
+                + (keys.size() > MAX_NAMED_RUNS ? ", ...)" : ")");
     }
 
     /** Returns the lines for the terminal, each with the label of its section. */

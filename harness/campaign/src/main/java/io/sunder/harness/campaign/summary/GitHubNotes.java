@@ -9,12 +9,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 
-/** Output for GitHub Actions: an annotation for each unexpected case, and a step summary. */
+/** Output for GitHub Actions: an annotation for each unexpected result, and a step summary. */
 public final class GitHubNotes {
     private static final String SUMMARY_VARIABLE = "GITHUB_STEP_SUMMARY";
 
     /** GitHub discards a summary that is larger than 1 MiB. */
-    private static final int MAX_CASES = 50;
+    private static final int MAX_RUNS = 50;
 
     private GitHubNotes() {}
 
@@ -54,11 +54,11 @@ public final class GitHubNotes {
         List<RunSummary> unexpected = report.unexpected();
         // Markdown renders indented lines as code, so they need no escaping.
         unexpected.stream()
-                .limit(MAX_CASES)
+                .limit(MAX_RUNS)
                 .forEach(result -> text.append(
                         "### " + result.key() + "\n\n" + report.describe(result).indent(4) + "\n"));
-        if (unexpected.size() > MAX_CASES) {
-            text.append(unexpected.size() - MAX_CASES).append(" more are in summary.html.\n\n");
+        if (unexpected.size() > MAX_RUNS) {
+            text.append(unexpected.size() - MAX_RUNS).append(" more are in summary.html.\n\n");
         }
         report.notes().forEach(line -> text.append(line).append("\n\n"));
         report.comparison().ifPresent(comparison -> text.append(comparison.markdown() + "\n"));

@@ -57,7 +57,7 @@ public final class JUnitXml {
     }
 
     private static void writeSuite(XMLStreamWriter xml, CampaignReport report) throws XMLStreamException {
-        List<ScenarioTest> tests = report.plan().cases().stream()
+        List<ScenarioTest> tests = report.plan().entries().stream()
                 .map(PlanEntry::scenario)
                 .distinct()
                 .map(name -> ScenarioTest.of(name, report))
@@ -116,7 +116,7 @@ public final class JUnitXml {
     }
 
     /**
-     * Writes the findings and what was tested as the test case's output, which CI servers show for passed cases too.
+     * Writes the findings and what was tested as the test case's output, which CI servers show for passed tests too.
      */
     private static void writeOutput(XMLStreamWriter xml, List<RunSummary> results, CampaignReport report)
             throws XMLStreamException {

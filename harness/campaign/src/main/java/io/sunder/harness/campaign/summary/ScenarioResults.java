@@ -38,19 +38,19 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
         return Stream.of(Category.values()).map(this::count).toList();
     }
 
-    /** Returns the failures among the cases that ended as expected or failed. */
+    /** Returns the failures among the runs that ended as expected or failed. */
     public Proportion failures() {
         return new Proportion(count(Category.FAILED), count(Category.FAILED) + count(Category.AS_EXPECTED));
     }
 
-    /** Returns the violations of all cases as a text such as {@code lost-write 12, duplicate 1}. */
+    /** Returns the violations of all runs as a text such as {@code lost-write 12, duplicate 1}. */
     public String anomalies() {
         Map<String, Long> violations = new LinkedHashMap<>();
         results.forEach(result -> result.violations().forEach((kind, n) -> violations.merge(kind, n, Long::sum)));
         return RunSummary.describe(violations);
     }
 
-    /** Returns the names of the anomalies in the failed cases, sorted. */
+    /** Returns the names of the anomalies in the failed runs, sorted. */
     List<String> failedAnomalies() {
         return results.stream()
                 .filter(result -> result.category() == Category.FAILED)

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a set of trials tested. The template {@code campaign.html} reads the components.
+ * What a set of runs tested. The template {@code campaign.html} reads the components.
  *
  * @param programs one line for each combination of broker, client, planted defects and claims, and then for each
  *     combination of effective settings

@@ -98,7 +98,7 @@ class ReproductionTest {
 
         assertEquals("cannot run the scenario: cannot be run: no share groups", reproduction.describeRate());
         String json = reproduction.json(Path.of("run"), 3, "kafka:3.3.2").toString();
-        assertTrue(json.contains("\"reproduced\":{\"hits\":0,\"trials\":0,"), json);
+        assertTrue(json.contains("\"reproduced\":{\"hits\":0,\"runs\":0,"), json);
         assertTrue(json.contains("\"cannot-run\":\"cannot be run: no share groups\""), json);
         String rate = replay(reproduction, VALID, OTHER).describeRate();
         assertTrue(rate.startsWith("0 of 2"), rate);
@@ -127,7 +127,7 @@ class ReproductionTest {
         assertEquals("   6/9    invalid          12.3 s  reproduced   lost-write 3", reproduction.lastRow(9));
         String json = reproduction.json(Path.of("run"), 9).toString();
         assertTrue(json.startsWith("{\"format\":\"sunder-replay/1\",\"run\":\"run\","), json);
-        assertTrue(json.contains("\"reproduced\":{\"hits\":3,\"trials\":5,\"rate\":0.6,\"low\":0.23"), json);
+        assertTrue(json.contains("\"reproduced\":{\"hits\":3,\"runs\":5,\"rate\":0.6,\"low\":0.23"), json);
         assertTrue(replay(reproduction, ERROR).lastRow(9).contains("not counted"));
     }
 }

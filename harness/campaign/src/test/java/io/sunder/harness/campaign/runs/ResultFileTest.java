@@ -87,8 +87,8 @@ class ResultFileTest {
         file.add(Results.valid("a", 1));
         Files.writeString(directory.resolve("nightly/results.jsonl"), line + "\n", StandardOpenOption.APPEND);
         String message = assertThrows(RunException.class, file::read).getMessage();
-        assertTrue(message.contains("results.jsonl, line 2, is not a trial result ("), message);
-        assertTrue(message.endsWith("); remove the line to run its trial again"), message);
+        assertTrue(message.contains("results.jsonl, line 2, is not the result of a run ("), message);
+        assertTrue(message.endsWith("); remove the line to repeat its run"), message);
         assertFalse(message.contains("Source") || message.contains("\n"), message);
     }
 

@@ -26,18 +26,18 @@ class ShrinkCriterionTest {
 
     @Test
     void aRareAnomalyNeedsMoreTrialsThanAFrequentOne() {
-        assertEquals(5, ShrinkCriterion.of(new Proportion(5, 5), 5).maxTrials());
-        assertEquals(20, ShrinkCriterion.of(new Proportion(1, 20), 5).maxTrials());
+        assertEquals(5, ShrinkCriterion.of(new Proportion(5, 5), 5).maxRuns());
+        assertEquals(20, ShrinkCriterion.of(new Proportion(1, 20), 5).maxRuns());
     }
 
     @Test
     void aCandidateWithoutHitsIsNeverGood() {
         ShrinkCriterion criterion = ShrinkCriterion.of(new Proportion(1, 20), 5);
 
-        for (int completed = 0; completed <= criterion.maxTrials(); completed++) {
+        for (int completed = 0; completed <= criterion.maxRuns(); completed++) {
             assertTrue(criterion.rate(new Proportion(0, completed)) != Rating.GOOD);
         }
-        assertEquals(Rating.WORSE, criterion.rate(new Proportion(0, criterion.maxTrials())));
+        assertEquals(Rating.WORSE, criterion.rate(new Proportion(0, criterion.maxRuns())));
     }
 
     @Test
@@ -54,7 +54,7 @@ class ShrinkCriterionTest {
         for (int i = 0; i < 2_000; i++) {
             Proportion shown = new Proportion(0, 0);
             while (criterion.rate(shown) == Rating.UNDECIDED) {
-                shown = new Proportion(shown.hits() + (random.nextDouble() < rate ? 1 : 0), shown.trials() + 1);
+                shown = new Proportion(shown.hits() + (random.nextDouble() < rate ? 1 : 0), shown.runs() + 1);
             }
             rejected += criterion.rate(shown) == Rating.WORSE ? 1 : 0;
         }

@@ -24,8 +24,8 @@ class CampaignReportTest {
 
         assertEquals(
                 List.of(
-                        "not shown: 1 failed case of other seeds or scenarios in this directory: three seed 1",
-                        "not shown: 2 unknown cases of other seeds or scenarios in this directory: four seed 1, four seed 2"),
+                        "not shown: 1 failed run of other seeds or scenarios in this directory: three seed 1",
+                        "not shown: 2 unknown runs of other seeds or scenarios in this directory: four seed 1, four seed 2"),
                 CampaignReport.notShown(all, Set.of(new RunKey("scen", 1))));
     }
 

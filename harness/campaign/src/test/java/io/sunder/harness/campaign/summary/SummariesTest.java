@@ -45,7 +45,7 @@ class SummariesTest {
                 new CampaignPlan(cases, "1..6", settings, List.of("--target", "kafka")),
                 RESULTS,
                 Map.of(new RunKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
-                List.of("not shown: 1 failed case"),
+                List.of("not shown: 1 failed run"),
                 List.of(),
                 comparison,
                 Baseline.NONE);
@@ -86,7 +86,7 @@ class SummariesTest {
 
     private static CampaignReport withMore() {
         CampaignReport base = report(Optional.empty());
-        List<PlanEntry> cases = new ArrayList<>(base.plan().cases());
+        List<PlanEntry> cases = new ArrayList<>(base.plan().entries());
         cases.addAll(List.of(new PlanEntry("late", 9, "late"), new PlanEntry("unsure", 1, "unsure")));
         List<RunSummary> results = new ArrayList<>(RESULTS);
         results.add(Results.inconclusive("unsure", 1, Status.UNKNOWN));
@@ -117,7 +117,7 @@ class SummariesTest {
     @Test
     void theHtmlIsEscaped() {
         String html = html(report(Optional.empty()));
-        assertTrue(html.contains("5 of 7 cases run"));
+        assertTrue(html.contains("5 of 7 runs done"));
         assertTrue(html.contains("value 7 &lt;lost&gt; &amp; &quot;gone&quot;"));
         assertFalse(html.contains("<lost>"));
     }
@@ -128,7 +128,7 @@ class SummariesTest {
         assertTrue(
                 html.matches("(?s).*<h1>FAILED &mdash; \\S+ seed \\d is invalid, which was not expected; 5 runs: .*"),
                 html);
-        assertTrue(html.contains("not shown: 1 failed case"), html);
+        assertTrue(html.contains("not shown: 1 failed run"), html);
         assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
         assertTrue(
                 html.contains("FAILED</span></td><td>lost-write 3</td>"
@@ -178,7 +178,7 @@ class SummariesTest {
         Path summary = folder.resolve("summary.md");
         GitHubNotes.summarize(report(Optional.empty()), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));
         assertTrue(Files.readString(summary).contains("| quickstart | 1 | 1 | 1 | 1 | 1 of 2"));
-        assertTrue(Files.readString(summary).contains("\n\nnot shown: 1 failed case\n"));
+        assertTrue(Files.readString(summary).contains("\n\nnot shown: 1 failed run\n"));
         assertDescribesTheFailure(Files.readString(summary));
         GitHubNotes.summarize(report(Optional.empty()), Map.of());
     }

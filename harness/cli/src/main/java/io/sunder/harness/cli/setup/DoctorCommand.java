@@ -19,17 +19,17 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Prerequisite> requirements = Prerequisite.checkAll(store.directory);
-        for (Prerequisite requirement : requirements) {
-            String mark = switch (requirement.grade()) {
+        List<DoctorCheck> checks = DoctorCheck.checkAll(store.directory);
+        for (DoctorCheck check : checks) {
+            String mark = switch (check.grade()) {
                 case OK -> "ok     ";
                 case OPTIONAL -> "absent ";
                 case MISSING -> "MISSING";
             };
-            System.out.printf(Locale.ROOT, "%s  %-12s %s%n", mark, requirement.subject(), requirement.description());
+            System.out.printf(Locale.ROOT, "%s  %-12s %s%n", mark, check.subject(), check.description());
         }
         boolean ready =
-                requirements.stream().noneMatch(requirement -> requirement.grade() == Prerequisite.Grade.MISSING);
+                checks.stream().noneMatch(check -> check.grade() == DoctorCheck.Grade.MISSING);
         System.out.println(
                 ready
                         ? "This machine can run clusters."

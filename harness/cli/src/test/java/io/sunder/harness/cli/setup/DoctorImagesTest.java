@@ -32,15 +32,15 @@ class DoctorImagesTest {
 
     @ParameterizedTest
     @CsvSource({"2, OPTIONAL", "4, OK"})
-    void checksTheMemoryOfTheEngine(long gib, Prerequisite.Grade grade) throws IOException {
+    void checksTheMemoryOfTheEngine(long gib, DoctorCheck.Grade grade) throws IOException {
         try (FakeDaemon fake = new FakeDaemon(request -> new Reply(200, "{\"MemTotal\":" + (gib << 30) + "}"))) {
-            assertThat(Prerequisite.engineMemory(fake.daemon(0)).grade()).isEqualTo(grade);
+            assertThat(DoctorCheck.engineMemory(fake.daemon(0)).grade()).isEqualTo(grade);
         }
     }
 
     private String doctor(Set<String> images) throws IOException {
         try (FakeDaemon fake = new FakeDaemon(request -> reply(request, images))) {
-            return Prerequisite.images(fake.daemon(0), ImageSettings.none()).toString();
+            return DoctorCheck.images(fake.daemon(0), ImageSettings.none()).toString();
         }
     }
 

@@ -60,13 +60,13 @@ public final class Assessment {
         this.console = console;
         this.runner = new ParallelRunner(
                 runs,
-                (trial, created) -> {
-                    RunResult run = runs.execute(trial.settings(), created);
+                (planned, created) -> {
+                    RunResult run = runs.execute(planned.settings(), created);
                     damages.put(
-                            trial.key(),
-                            Damage.of(run.verdict(), trial.settings().scenario()));
+                            planned.key(),
+                            Damage.of(run.verdict(), planned.settings().scenario()));
                     return RunSummary.of(
-                            trial.key(), trial.settings().scenario().expected(), run);
+                            planned.key(), planned.settings().scenario().expected(), run);
                 },
                 System::nanoTime);
     }
@@ -172,14 +172,14 @@ public final class Assessment {
         RunException.wrapIo(
                 scenarioDirectory() + " cannot be created", () -> Files.createDirectories(scenarioDirectory()));
         Map<String, FailureRun> runs = new LinkedHashMap<>();
-        List<PlannedRun> trials = new ArrayList<>();
+        List<PlannedRun> plannedRuns = new ArrayList<>();
         scenarios.forEach((name, scenario) -> {
             Path file = scenarioDirectory().resolve(name + ".yaml");
             String text = scenario.text(name, options.seed());
             RunDirectory.write(file, text);
             String reason = "it was not run";
             try {
-                trials.add(trial(file, text));
+                plannedRuns.add(plannedRun(file, text));
             } catch (ScenarioException e) {
                 reason = "it cannot be run here: " + e.getMessage();
             }
@@ -187,21 +187,21 @@ public final class Assessment {
                     RunSummary.of(new RunKey(name, options.seed()), Status.UNKNOWN, Status.VALID, Map.of(), reason);
             runs.put(name, new FailureRun(scenario, file, missing, Optional.empty()));
         });
-        runner.runAll(trials, options.jobs(), new ResultListener() {
+        runner.runAll(plannedRuns, options.jobs(), new ResultListener() {
             @Override
-            public void started(PlannedRun trial) {
-                console.progressIfSlow("running " + trial.key().scenario());
+            public void started(PlannedRun planned) {
+                console.progressIfSlow("running " + planned.key().scenario());
             }
 
             @Override
-            public void completed(PlannedRun trial, RunSummary result) {
+            public void completed(PlannedRun planned, RunSummary result) {
                 listener.accept(runs.computeIfPresent(
-                        trial.key().scenario(),
+                        planned.key().scenario(),
                         (name, planned) -> new FailureRun(
                                 planned.scenario(),
                                 planned.file(),
                                 result,
-                                Optional.ofNullable(damages.get(trial.key()))
+                                Optional.ofNullable(damages.get(planned.key()))
                                         .map(damage -> planned.scenario().sparesMetadata()
                                                 ? damage.permittingLoss()
                                                 : damage))));
@@ -210,7 +210,7 @@ public final class Assessment {
         return List.copyOf(runs.values());
     }
 
-    private PlannedRun trial(Path file, String text) {
+    private PlannedRun plannedRun(Path file, String text) {
         RunSettings settings = options.runtime()
                 .settings(
                         ScenarioFile.parse(file.toString(), text),

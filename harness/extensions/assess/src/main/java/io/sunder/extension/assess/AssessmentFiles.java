@@ -94,7 +94,7 @@ final class AssessmentFiles {
 
     /** Each failure is a test case, which passes unless it decides the exit code. */
     private static CampaignReport asCampaign(AssessmentReport report) {
-        List<PlanEntry> cases = report.rows.stream()
+        List<PlanEntry> entries = report.rows.stream()
                 .map(row -> new PlanEntry(
                         row.failure().name(), report.options.seed(), row.file().toString()))
                 .toList();
@@ -111,7 +111,7 @@ final class AssessmentFiles {
         return new CampaignReport(
                 Instant.now(),
                 new CampaignPlan(
-                        cases,
+                        entries,
                         Long.toString(report.options.seed()),
                         Map.of(),
                         List.of(

@@ -21,10 +21,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Shrinks the findings of a hunt. The trials stay in a finding's directory, so an interrupted search resumes. */
+/** Shrinks the findings of a hunt. The runs stay in a finding's directory, so an interrupted search resumes. */
 final class FindingShrinker {
-    /** The number of trials by which the shrinker measures a scenario. */
-    private static final int SHRINK_TRIALS = 2;
+    /** The number of runs by which the shrinker measures a scenario. */
+    private static final int SHRINK_RUNS = 2;
 
     /** The number of seeds with which the shrinker tries a scenario in simulation. */
     private static final int SHRINK_SEEDS = 3;
@@ -81,17 +81,17 @@ final class FindingShrinker {
     }
 
     private Shrinker shrinker(Rerun rerun, Symptom symptom, Path finding, Duration limit) {
-        Path trials = finding.resolve("shrink");
+        Path shrinkDirectory = finding.resolve("shrink");
         TimeBudget budget = new TimeBudget(limit);
         return settings.runtime().replaysExactly()
-                ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, trials, budget, new ShrinkListener() {})
-                : new Shrinker(rerun, symptom, SHRINK_TRIALS, trials, budget, new ShrinkListener() {});
+                ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, shrinkDirectory, budget, new ShrinkListener() {})
+                : new Shrinker(rerun, symptom, SHRINK_RUNS, shrinkDirectory, budget, new ShrinkListener() {});
     }
 
     private String summarize(Scenario original, Scenario smallest, ShrinkResult shrunk) {
         String size = smallest.faults().size() + " of " + original.faults().size() + " faults and "
                 + smallest.partitions().size() + " of " + original.partitions().size() + " partitions";
-        if (shrunk.originalRate().trials() == 0) {
+        if (shrunk.originalRate().runs() == 0) {
             return "the hunt ended before it could be rerun";
         }
         if (settings.runtime().replaysExactly()) {

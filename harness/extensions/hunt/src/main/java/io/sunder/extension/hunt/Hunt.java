@@ -47,8 +47,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A search for bugs. Its directory is laid out like a campaign's: each episode is a case whose seed is the episode's
- * number. A hunt in an existing directory resumes.
+ * A search for bugs. Its directory is laid out like a campaign's: each episode has a run whose seed is the
+ * episode's number. A hunt in an existing directory resumes.
  *
  * <pre>{@code
  * try (Hunt hunt = Hunt.open(settings, new OngoingRuns(), console)) {

@@ -34,8 +34,8 @@ public final class HuntShards {
                 ? Coverage.of(merge.hunted().orElseThrow(), directory)
                 : Optional.empty();
         CampaignReport report = state.report(directory, merge.plan().settings(), coverage, console);
-        List<PlanEntry> cases = new ArrayList<>(report.plan().cases());
-        merge.unfinished().forEach(shard -> cases.add(new PlanEntry(Hunt.NAME, shard.episode(1), Hunt.NAME)));
-        return report.withPlan(report.plan().withCases(cases));
+        List<PlanEntry> entries = new ArrayList<>(report.plan().entries());
+        merge.unfinished().forEach(shard -> entries.add(new PlanEntry(Hunt.NAME, shard.episode(1), Hunt.NAME)));
+        return report.withPlan(report.plan().withEntries(entries));
     }
 }

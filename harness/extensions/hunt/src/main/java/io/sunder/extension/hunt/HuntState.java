@@ -152,12 +152,12 @@ record HuntState(
             remarks.add(Printable.line(symptom) + ", in " + numbers.size() + " of the episodes: " + first);
             numbers.forEach(number -> scenarios.put(number, first));
         });
-        List<PlanEntry> cases = results.stream()
+        List<PlanEntry> entries = results.stream()
                 .map(result -> result.key().seed())
                 .map(number -> new PlanEntry(Hunt.NAME, number, scenarios.getOrDefault(number, Hunt.NAME)))
                 .toList();
-        String seeds = "1.." + cases.stream().mapToLong(PlanEntry::seed).reduce(episodes, Math::max);
-        return CampaignReport.of(new CampaignPlan(cases, seeds, settings, List.of()), file, new RunStore(directory))
+        String seeds = "1.." + entries.stream().mapToLong(PlanEntry::seed).reduce(episodes, Math::max);
+        return CampaignReport.of(new CampaignPlan(entries, seeds, settings, List.of()), file, new RunStore(directory))
                 .withRemarks(remarks)
                 .withShortfalls(shortfalls(results));
     }

@@ -40,7 +40,7 @@ final class Hunter implements RunSource {
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;
 
     /** An episode, which is {@code repeated} if its first simulation has just failed. */
-    private record Episode(EpisodePlan plan, PlannedRun trial, boolean repeated) {}
+    private record Episode(EpisodePlan plan, PlannedRun planned, boolean repeated) {}
 
     private final Hunt hunt;
     private final HuntSettings settings;
@@ -94,7 +94,7 @@ final class Hunter implements RunSource {
         if (hunt.isOver() && episodes.stream().noneMatch(Episode::repeated)) {
             return Optional.empty();
         }
-        return Optional.of(episodes.isEmpty() ? enqueue().trial : episodes.element().trial);
+        return Optional.of(episodes.isEmpty() ? enqueue().planned : episodes.element().planned);
     }
 
     /** Queues the next episode that the target supports. */
@@ -103,7 +103,7 @@ final class Hunter implements RunSource {
             int number = hunt.unfinished().nextRerun().orElseGet(hunt::nextEpisode);
             try {
                 EpisodePlan plan = hunt.plan(number);
-                RunSettings run = trial(onNewTopic(plan, number)).settings();
+                RunSettings run = plannedRun(onNewTopic(plan, number)).settings();
                 settings.reference().ifPresent(reference -> reference.requireOtherThan(run));
                 episodes.add(new Episode(plan, new PlannedRun(new RunKey(Hunt.NAME, number), run), false));
                 return episodes.getLast();
@@ -125,23 +125,23 @@ final class Hunter implements RunSource {
         return generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC + suffix, seed);
     }
 
-    private PlannedRun trial(Scenario scenario) {
+    private PlannedRun plannedRun(Scenario scenario) {
         return PlannedRun.of(
                 settings.episode(scenario, hunt.measuresCoverage() ? List.of(InstrumentedJar.OPTION) : List.of()));
     }
 
     @Override
     public RunExecutor executor() {
-        return (trial, created) -> {
+        return (planned, created) -> {
             RunDirectory directory = startRun(created);
             try {
-                CheckedHistory checked = cluster.execute(trial.settings(), directory, this::prepareNext);
+                CheckedHistory checked = cluster.execute(planned.settings(), directory, this::prepareNext);
                 hunt.collectCoverage(
-                        cluster.coverageDirectory(), trial.settings().scenario());
-                diagnosis = Optional.of(diagnose(trial, directory, checked));
+                        cluster.coverageDirectory(), planned.settings().scenario());
+                diagnosis = Optional.of(diagnose(planned, directory, checked));
             } catch (FailedStartException e) {
                 RunResult run = RunResult.of(directory, HistoryCheck.examine(directory.history()));
-                diagnosis = Optional.of(Diagnosis.of(trial.key(), run, settings.baseline(), comparison::prepare));
+                diagnosis = Optional.of(Diagnosis.of(planned.key(), run, settings.baseline(), comparison::prepare));
             } catch (ScenarioException e) {
                 unsupported = Optional.of(e);
                 throw e;
@@ -151,15 +151,15 @@ final class Hunter implements RunSource {
     }
 
     /** The signatures of violations need the replicas' logs, which the next episode deletes. */
-    private Diagnosis diagnose(PlannedRun trial, RunDirectory directory, CheckedHistory checked) {
+    private Diagnosis diagnose(PlannedRun planned, RunDirectory directory, CheckedHistory checked) {
         if (!checked.verdict().violations().isEmpty()) {
             try {
                 cluster.dumpViolated(directory);
             } catch (IOException | SunderException e) {
-                hunt.note("the replicas of episode " + trial.key().seed() + " cannot be dumped: " + e.getMessage());
+                hunt.note("the replicas of episode " + planned.key().seed() + " cannot be dumped: " + e.getMessage());
             }
         }
-        return Diagnosis.of(trial.key(), RunResult.of(directory, checked), settings.baseline(), comparison::prepare);
+        return Diagnosis.of(planned.key(), RunResult.of(directory, checked), settings.baseline(), comparison::prepare);
     }
 
     private RunDirectory startRun(Consumer<RunDirectory> created) {
@@ -173,11 +173,11 @@ final class Hunter implements RunSource {
     private Optional<Scenario> prepareNext() {
         return hunt.isOver()
                 ? Optional.empty()
-                : Optional.of(enqueue().trial.settings().scenario());
+                : Optional.of(enqueue().planned.settings().scenario());
     }
 
     @Override
-    public void completed(PlannedRun trial, RunSummary result) throws InterruptedException {
+    public void completed(PlannedRun planned, RunSummary result) throws InterruptedException {
         Episode episode = episodes.remove();
         if (unsupported.isPresent() && settings.base().isPresent() && !hunt.hasVerdicts()) {
             // The user's scenario is at fault, such as an application that does not start. Its log stays.
@@ -188,9 +188,9 @@ final class Hunter implements RunSource {
             skipUnsupported(unsupported.get());
         } else if (settings.runtime().replaysExactly() && diagnosis.isEmpty() && !episode.repeated) {
             // A simulation is deterministic. If the second attempt passes, the machine has ended the first one.
-            hunt.note("episode " + trial.key().seed() + " is run again: " + result.headline());
+            hunt.note("episode " + planned.key().seed() + " is run again: " + result.headline());
             result.deleteRun();
-            episodes.addFirst(new Episode(episode.plan, trial, true));
+            episodes.addFirst(new Episode(episode.plan, planned, true));
         } else {
             consecutiveUnsupported = 0;
             record(episode.plan, result);
@@ -236,7 +236,7 @@ final class Hunter implements RunSource {
             boolean isNew = hunt.isFirstOfNewSymptom(found);
             hunt.note("resuming the work on the finding of episode " + number);
             if (!Files.exists(directory.report())) {
-                hunt.conclude(trial(onNewTopic(plan, number)).settings(), directory, checked, isNew);
+                hunt.conclude(plannedRun(onNewTopic(plan, number)).settings(), directory, checked, isNew);
                 hunt.showReplay(finding, isNew);
             }
             // The saved details may have remarks on the interrupted attempt.
@@ -335,10 +335,10 @@ final class Hunter implements RunSource {
     }
 
     private Optional<RunSummary> sample(Scenario scenario) throws InterruptedException {
-        return runner.sample(trial(scenario), (trial, created) -> {
+        return runner.sample(plannedRun(scenario), (planned, created) -> {
             RunDirectory directory = startRun(created);
-            CheckedHistory checked = cluster.execute(trial.settings(), directory, Optional::empty);
-            diagnosis = Optional.of(diagnose(trial, directory, checked));
+            CheckedHistory checked = cluster.execute(planned.settings(), directory, Optional::empty);
+            diagnosis = Optional.of(diagnose(planned, directory, checked));
             return diagnosis.get().result();
         });
     }

@@ -99,7 +99,7 @@ class SimulatedReplayTest {
                 .withRunPath(replay.toString());
         reproduction.replay(
                 new ParallelRunner(new OngoingRuns(), (trial, created) -> result, System::nanoTime),
-                saved.trial(saved.exactScenario().orElseThrow(), store));
+                saved.plan(saved.exactScenario().orElseThrow(), store));
         return reproduction;
     }
 

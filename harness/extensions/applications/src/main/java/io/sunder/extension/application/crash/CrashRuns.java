@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Makes the trials that add one crash to a saved run.
+ * Plans the runs that add one crash to a saved run.
  *
  * @param builds identifies the code for which their results hold, as far as that is known
  */
@@ -31,7 +31,7 @@ record CrashRuns(SavedRun run, PointSequence sequence, Path store, String builds
     private static final String FAULT = "added-crash";
     private static final Duration DOWNTIME = Duration.ofSeconds(1);
 
-    /** Returns whether a trial repeats the run up to its crash, so that it has the same points. */
+    /** Returns whether a new run repeats the saved one up to its crash, so that it has the same points. */
     boolean isExact() {
         return run.runtime().replaysExactly();
     }
@@ -76,8 +76,8 @@ record CrashRuns(SavedRun run, PointSequence sequence, Path store, String builds
         return new FaultSpec(FAULT, at, DOWNTIME, new CrashFault(instance, point.describe(), nth, place));
     }
 
-    PlannedRun trial(CrashPoint point) {
-        return new PlannedRun(key(point), run.trial(scenario(point), store).settings()).withFollowUp(FollowUp.NONE);
+    PlannedRun plan(CrashPoint point) {
+        return new PlannedRun(key(point), run.plan(scenario(point), store).settings()).withFollowUp(FollowUp.NONE);
     }
 
     RunKey key(CrashPoint point) {

@@ -54,7 +54,7 @@ public final class CrashSweep {
     private final SavedRun run;
     private final Application application;
     private final Path directory;
-    private final CrashRuns trials;
+    private final CrashRuns crashRuns;
     private final SweepSchedule schedule;
     private final List<CrashPoint> recorded;
     private final PointSequence sequence;
@@ -91,12 +91,12 @@ public final class CrashSweep {
                         point.inSchedule() && point.millis() > CrashRuns.LEAD.toMillis() && point.millis() < lastMillis,
                 schedule::situationOf,
                 instance -> application.instances().get(instance - 1));
-        this.trials = new CrashRuns(
+        this.crashRuns = new CrashRuns(
                 run,
                 sequence,
                 new RunStore(directory).root(),
                 run.runtime().replaysExactly() ? " " + unchangedBuild(run, application) : "");
-        this.chosen = all ? sequence.all() : sequence.choose(trials.isExact());
+        this.chosen = all ? sequence.all() : sequence.choose(crashRuns.isExact());
     }
 
     /** Returns the application of a scenario, or throws a {@link UsageException}. */
@@ -172,15 +172,15 @@ public final class CrashSweep {
     }
 
     private void tryAll(List<CrashPoint> points) throws InterruptedException {
-        Map<RunKey, CrashPoint> byKey = points.stream().collect(Collectors.toMap(trials::key, point -> point));
+        Map<RunKey, CrashPoint> byKey = points.stream().collect(Collectors.toMap(crashRuns::key, point -> point));
         runner.resume(
-                points.stream().map(trials::trial).toList(),
+                points.stream().map(crashRuns::plan).toList(),
                 jobs(),
                 file,
                 new TimeBudget(TimeBudget.UNLIMITED),
-                (trial, result) -> conclude(Objects.requireNonNull(byKey.get(trial.key())), result),
-                (trial, result) -> console.print(report().row(Objects.requireNonNull(byKey.get(trial.key())), result)));
-        file.latest(points.stream().map(trials::key).toList())
+                (planned, result) -> conclude(Objects.requireNonNull(byKey.get(planned.key())), result),
+                (planned, result) -> console.print(report().row(Objects.requireNonNull(byKey.get(planned.key())), result)));
+        file.latest(points.stream().map(crashRuns::key).toList())
                 .forEach(result -> results.put(byKey.get(result.key()), result));
     }
 
@@ -218,7 +218,7 @@ public final class CrashSweep {
     }
 
     private RunSummary conclude(CrashPoint point, RunSummary result) {
-        if (trials.isExact() && result.hasVerdict() && !hasReached(result, point)) {
+        if (crashRuns.isExact() && result.hasVerdict() && !hasReached(result, point)) {
             String problem = "the run diverged before the crash, and ended "
                     + result.status().json();
             return RunSummary.of(result.key(), Status.UNKNOWN, Status.VALID, Map.of(), problem)
@@ -227,8 +227,8 @@ public final class CrashSweep {
         return result.status() == Status.VALID ? result.deleteRun() : result;
     }
 
-    private static boolean hasReached(RunSummary trial, CrashPoint point) {
-        return trial.directory().stream()
+    private static boolean hasReached(RunSummary result, CrashPoint point) {
+        return result.directory().stream()
                 .flatMap(run -> pointsOf(run).stream())
                 .anyMatch(one -> one.number() == point.number() && one.hash() == point.hash());
     }
@@ -236,10 +236,10 @@ public final class CrashSweep {
     /** Writes the scenario of a window, and returns what real nodes say about a simulated one. */
     private String confirm(Window window, Path scenario) throws InterruptedException {
         if (run.runtime().hasRealNodes()) {
-            write(scenario, trials, window.first());
+            write(scenario, crashRuns, window.first());
             return "";
         }
-        CrashRuns real = trials.forConfirmation();
+        CrashRuns real = crashRuns.forConfirmation();
         // A link sees only requests. If the window has none, the response before it is closest.
         Stream<CrashPoint> before = sequence.ofInstance(window.first().instance()).stream()
                 .filter(point -> point.number() < window.first().number() && real.canTry(point))
@@ -259,7 +259,7 @@ public final class CrashSweep {
             CrashPoint point = candidates.get(attempt % candidates.size());
             write(scenario, real, point);
             console.progress("trying " + scenario.getFileName() + " on " + nodes);
-            return real.trial(point);
+            return real.plan(point);
         };
         RunSummary example = Objects.requireNonNull(results.get(window.first()));
         Symptom symptom = Symptom.anyOf(List.copyOf(example.violations().keySet()));
@@ -273,7 +273,7 @@ public final class CrashSweep {
     }
 
     private SweepReport report() {
-        return new SweepReport(application, trials.isExact(), schedule, recorded, sequence, results);
+        return new SweepReport(application, crashRuns.isExact(), schedule, recorded, sequence, results);
     }
 
     private CrashPointSummary save(List<Window> windows, List<String> confirmations) {
@@ -303,7 +303,7 @@ public final class CrashSweep {
         return path.replace(Path.of("").toAbsolutePath() + "/", "");
     }
 
-    private static void write(Path file, CrashRuns trials, CrashPoint point) {
-        Seal.ofThisUser().write(file, ScenarioWriter.text(trials.scenario(point).withoutSecrets()));
+    private static void write(Path file, CrashRuns crashRuns, CrashPoint point) {
+        Seal.ofThisUser().write(file, ScenarioWriter.text(crashRuns.scenario(point).withoutSecrets()));
     }
 }

@@ -238,12 +238,12 @@ record SweepReport(
                     result.withKey(new RunKey(name, 1)),
                     (one, other) -> one.status() == Status.VALID || other.status() == Status.INVALID ? other : one);
         });
-        List<PlanEntry> cases = worst.keySet().stream()
+        List<PlanEntry> entries = worst.keySet().stream()
                 .map(name -> new PlanEntry(name, 1, scenario))
                 .toList();
         return new CampaignReport(
                         Instant.now(),
-                        new CampaignPlan(cases, "1", Map.of(), List.of()),
+                        new CampaignPlan(entries, "1", Map.of(), List.of()),
                         List.copyOf(worst.values()),
                         Map.of(),
                         List.of(),

@@ -225,9 +225,9 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
             RunSettings own = run.question().scenario.withSeed(run.seed());
             beforeRun.run();
             // Signatures need the dumps, which come with the report.
-            PlannedRun trial = PlannedRun.of(run.onReference() ? reference.settings(own) : own)
+            PlannedRun planned = PlannedRun.of(run.onReference() ? reference.settings(own) : own)
                     .withFollowUp(FollowUp.REPORT);
-            complete(run, runner.sample(trial, runner.executor()));
+            complete(run, runner.sample(planned, runner.executor()));
         }
     }
 

@@ -29,29 +29,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A requirement that runs have of this machine, with the result of checking it.
+ * One line of {@code sunder doctor}: a check of this machine, with its result.
  *
- * @param subject the requirement, in one or two words
+ * @param subject what was checked, in one or two words
  * @param description what was found and, if something is missing, how to fix it
  */
-public record Prerequisite(Grade grade, String subject, String description) {
+public record DoctorCheck(Grade grade, String subject, String description) {
     private static final long GIB = 1L << 30;
     private static final long MIN_DISK_BYTES = 2 * GIB;
     private static final long MIN_MEMORY_BYTES = 3 * GIB;
     private static final int MIN_JAVA_VERSION = 17;
 
-    /** Whether a requirement is met. */
+    /** Whether the machine has what was checked. */
     public enum Grade {
         OK,
-        /** Not met, but runs are possible without it. */
+        /** Absent, but runs are possible without it. */
         OPTIONAL,
-        /** Not met, and runs are impossible without it. */
+        /** Absent, and runs are impossible without it. */
         MISSING
     }
 
-    /** Checks all requirements, the most important first. */
-    public static List<Prerequisite> checkAll(Path store) {
-        List<Prerequisite> all = new ArrayList<>(List.of(java(), memory(), disk(store), runtime(), extensions()));
+    /** Performs all checks, the most important first. */
+    public static List<DoctorCheck> checkAll(Path store) {
+        List<DoctorCheck> all = new ArrayList<>(List.of(java(), memory(), disk(store), runtime(), extensions()));
         all.add(command("maven", List.of("mvn", "-version"), "needed to build Sunder", Grade.OPTIONAL));
         all.add(command("kill", List.of("/bin/sh", "-c", "command -v kill"), "needed to pause nodes", Grade.MISSING));
         for (ClusterRuntime runtime : Runtimes.all()) {
@@ -65,7 +65,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
         return all;
     }
 
-    private static Prerequisite java() {
+    private static DoctorCheck java() {
         String details =
                 System.getProperty("java.vm.name") + " " + Runtime.version() + " in " + System.getProperty("java.home");
         return Runtime.version().feature() >= MIN_JAVA_VERSION
@@ -73,7 +73,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
                 : missing("java", details + "; a JDK " + MIN_JAVA_VERSION + " or later is needed");
     }
 
-    private static Prerequisite workers(WorkerRuntime runtime) {
+    private static DoctorCheck workers(WorkerRuntime runtime) {
         try {
             return ok(runtime.name(), runtime.describeWorkers() + "; --runtime " + runtime.name() + " can use it");
         } catch (ClusterException e) {
@@ -81,7 +81,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
         }
     }
 
-    private static Prerequisite extensions() {
+    private static DoctorCheck extensions() {
         List<String> names = Extensions.all().stream().map(Extension::name).toList();
         String installed = names.isEmpty() ? "none" : String.join(", ", names);
         List<String> absent = BundledExtensions.absent();
@@ -90,7 +90,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
                 : optional("extensions", installed + "; not installed: " + String.join(", ", absent));
     }
 
-    private static Prerequisite memory() {
+    private static DoctorCheck memory() {
         int cpus = Runtime.getRuntime().availableProcessors();
         if (ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.OperatingSystemMXBean system) {
             long total = system.getTotalMemorySize();
@@ -102,7 +102,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
         return ok("machine", cpus + " CPUs");
     }
 
-    private static Prerequisite disk(Path store) {
+    private static DoctorCheck disk(Path store) {
         Path existing = store.toAbsolutePath().normalize();
         while (existing.getParent() != null && !Files.exists(existing)) {
             existing = existing.getParent();
@@ -120,7 +120,7 @@ public record Prerequisite(Grade grade, String subject, String description) {
     }
 
     /** Checks the default runtime as a run does. */
-    private static Prerequisite runtime() {
+    private static DoctorCheck runtime() {
         ClusterRuntime runtime = Runtimes.byDefault();
         try {
             runtime.prepare(Console.silent());
@@ -130,11 +130,11 @@ public record Prerequisite(Grade grade, String subject, String description) {
         }
     }
 
-    private static Prerequisite command(String subject, List<String> command, String use, Grade gradeIfAbsent) {
+    private static DoctorCheck command(String subject, List<String> command, String use, Grade gradeIfAbsent) {
         return firstOutputLine(command)
                 .map(line -> ok(subject, line))
                 .orElseGet(() ->
-                        new Prerequisite(gradeIfAbsent, subject, "'" + command.get(0) + "' is not available; " + use));
+                        new DoctorCheck(gradeIfAbsent, subject, "'" + command.get(0) + "' is not available; " + use));
     }
 
     private static Optional<String> firstOutputLine(List<String> command) {
@@ -158,12 +158,12 @@ public record Prerequisite(Grade grade, String subject, String description) {
         }
     }
 
-    /** Checks the requirements of {@code --runtime docker}, which runs on local processes do not need. */
-    private static List<Prerequisite> docker() {
+    /** Checks what only {@code --runtime docker} needs. */
+    private static List<DoctorCheck> docker() {
         try {
             DockerDaemon daemon = DockerDaemon.connect();
             ImageSettings settings = ImageSettings.of(System.getenv());
-            List<Prerequisite> all = new ArrayList<>(List.of(container(daemon, settings), engineMemory(daemon)));
+            List<DoctorCheck> all = new ArrayList<>(List.of(container(daemon, settings), engineMemory(daemon)));
             all.addAll(images(daemon, settings));
             return all;
         } catch (ClusterException e) {
@@ -171,17 +171,17 @@ public record Prerequisite(Grade grade, String subject, String description) {
         }
     }
 
-    private static Prerequisite container(DockerDaemon daemon, ImageSettings settings) {
+    private static DoctorCheck container(DockerDaemon daemon, ImageSettings settings) {
         try {
             ContainerCheck.run(daemon, settings, System.err::println);
             return ok("docker", daemon.version() + " is reachable, and a container responded on " + daemon.host());
         } catch (ClusterException e) {
             Grade grade = Runtimes.byDefault().mayUseImages() ? Grade.MISSING : Grade.OPTIONAL;
-            return new Prerequisite(grade, "docker", daemon.version() + " is reachable, but " + reason(e));
+            return new DoctorCheck(grade, "docker", daemon.version() + " is reachable, but " + reason(e));
         }
     }
 
-    static Prerequisite engineMemory(DockerDaemon daemon) {
+    static DoctorCheck engineMemory(DockerDaemon daemon) {
         long total = daemon.memoryBytes();
         String details = String.format(Locale.ROOT, "%.1f GiB of memory for containers", (double) total / GIB);
         return total >= MIN_MEMORY_BYTES
@@ -192,27 +192,27 @@ public record Prerequisite(Grade grade, String subject, String description) {
     }
 
     /** Checks the images of a daemon that is reachable. */
-    static List<Prerequisite> images(DockerDaemon daemon, ImageSettings settings) {
+    static List<DoctorCheck> images(DockerDaemon daemon, ImageSettings settings) {
         ImageFinder finder = ImageFinder.withoutPulling(daemon);
-        List<Prerequisite> requirements = new ArrayList<>();
-        Prerequisite kafka = images(finder, settings, "images", "kafka");
-        requirements.add(kafka);
+        List<DoctorCheck> checks = new ArrayList<>();
+        DoctorCheck kafka = images(finder, settings, "images", "kafka");
+        checks.add(kafka);
         // The built-in broker can use Kafka's image, so both may lack the same one.
-        Prerequisite builtIn = images(finder, settings, "broker image", "target-broker");
+        DoctorCheck builtIn = images(finder, settings, "broker image", "target-broker");
         if (!builtIn.description.equals(kafka.description)) {
-            requirements.add(builtIn);
+            checks.add(builtIn);
         }
-        requirements.add(finder.presentToxiproxy(settings)
+        checks.add(finder.presentToxiproxy(settings)
                 .map(image -> ok("proxy image", image))
                 .orElseGet(() -> optional(
                         "proxy image",
                         "the image " + settings.toxiproxy().orElse(Images.TOXIPROXY)
                                 + " is not present; --toxiproxy container"
                                 + " pulls it, and 'sunder setup images --toxiproxy PATH' builds one")));
-        return requirements;
+        return checks;
     }
 
-    private static Prerequisite images(ImageFinder finder, ImageSettings settings, String name, String target) {
+    private static DoctorCheck images(ImageFinder finder, ImageSettings settings, String name, String target) {
         try {
             return ok(
                     name,
@@ -232,15 +232,15 @@ public record Prerequisite(Grade grade, String subject, String description) {
         return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }
 
-    private static Prerequisite ok(String subject, String details) {
-        return new Prerequisite(Grade.OK, subject, details);
+    private static DoctorCheck ok(String subject, String details) {
+        return new DoctorCheck(Grade.OK, subject, details);
     }
 
-    private static Prerequisite optional(String subject, String details) {
-        return new Prerequisite(Grade.OPTIONAL, subject, details);
+    private static DoctorCheck optional(String subject, String details) {
+        return new DoctorCheck(Grade.OPTIONAL, subject, details);
     }
 
-    private static Prerequisite missing(String subject, String details) {
-        return new Prerequisite(Grade.MISSING, subject, details);
+    private static DoctorCheck missing(String subject, String details) {
+        return new DoctorCheck(Grade.MISSING, subject, details);
     }
 }
