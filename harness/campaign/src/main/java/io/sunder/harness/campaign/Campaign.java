@@ -227,7 +227,11 @@ public final class Campaign {
 
     /** A finding is saved first. If the campaign is killed during the comparison, it stays undecided. */
     private static RunSummary compare(
-            PlannedRun planned, RunSummary result, KeepPolicy keep, ResultFile results, ReferenceBuild.Session comparison)
+            PlannedRun planned,
+            RunSummary result,
+            KeepPolicy keep,
+            ResultFile results,
+            ReferenceBuild.Session comparison)
             throws InterruptedException {
         RunSummary saved = results.add(keep.apply(comparison.prepare(result)));
         comparison.add(CampaignComparison.origin(planned), planned.settings(), saved);

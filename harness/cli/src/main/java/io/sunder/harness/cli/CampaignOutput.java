@@ -65,8 +65,8 @@ public final class CampaignOutput implements ResultListener {
     }
 
     @Override
-    public void completed(PlannedRun run, RunSummary result) {
-        startTimes.remove(run.key());
+    public void completed(PlannedRun plannedRun, RunSummary result) {
+        startTimes.remove(plannedRun.key());
         results.add(result);
         done++;
         exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));

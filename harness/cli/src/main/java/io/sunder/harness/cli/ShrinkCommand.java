@@ -145,9 +145,7 @@ final class ShrinkCommand implements Callable<Integer> {
                 .or(report.result()::unfinished);
         TerminalSummary summary = summary(report, unfinished, directory);
         onRealNodes.ifPresent(rate -> summary.add(
-                Rank.ESSENTIAL,
-                "evidence",
-                "shown in " + rate.hits() + " of " + rate.runs() + " runs on real nodes"));
+                Rank.ESSENTIAL, "evidence", "shown in " + rate.hits() + " of " + rate.runs() + " runs on real nodes"));
         console.conclude(summary);
         return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
     }

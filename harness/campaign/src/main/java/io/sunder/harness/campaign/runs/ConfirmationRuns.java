@@ -52,7 +52,8 @@ public final class ConfirmationRuns {
                 results -> results.size() >= limit || results.stream().anyMatch(symptom::isShownBy));
     }
 
-    private List<RunSummary> sample(IntFunction<PlannedRun> attempts, Symptom symptom, Predicate<List<RunSummary>> enough)
+    private List<RunSummary> sample(
+            IntFunction<PlannedRun> attempts, Symptom symptom, Predicate<List<RunSummary>> enough)
             throws InterruptedException {
         List<RunSummary> replays = new ArrayList<>();
         while (!enough.test(replays) && !outOfTime.getAsBoolean()) {

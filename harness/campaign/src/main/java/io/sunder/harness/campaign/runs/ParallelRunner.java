@@ -114,8 +114,9 @@ public final class ParallelRunner {
                 .filter(RunSummary::hasVerdict)
                 .toList();
         Set<RunKey> done = earlier.stream().map(RunSummary::key).collect(Collectors.toSet());
-        List<PlannedRun> remaining =
-                plannedRuns.stream().filter(planned -> !done.contains(planned.key())).toList();
+        List<PlannedRun> remaining = plannedRuns.stream()
+                .filter(planned -> !done.contains(planned.key()))
+                .toList();
         listener.planned(earlier, remaining.size());
         RunQueue queue = new RunQueue(
                 remaining, budget, (planned, result) -> file.add(conclusion.apply(planned, result)), listener);

@@ -87,8 +87,7 @@ public record Proportion(int hits, int runs) {
 
     /** Returns the hypergeometric probability that k of all hits are among the first {@code runs}. */
     private static double likelihood(int k, int runs, int hits, int otherRuns) {
-        return Math.exp(
-                logChoose(runs, k) + logChoose(otherRuns, hits - k) - logChoose(runs + otherRuns, hits));
+        return Math.exp(logChoose(runs, k) + logChoose(otherRuns, hits - k) - logChoose(runs + otherRuns, hits));
     }
 
     private static double logChoose(int n, int k) {

@@ -57,8 +57,7 @@ final class CandidateEvaluator {
      * @param endIndex the index, among all runs of the scenario, after the last of them
      * @param hasNewRuns false if all of them were read from the file
      */
-    record RunSample(
-            Proportion rate, double seconds, Optional<RunSummary> lastHit, int endIndex, boolean hasNewRuns) {}
+    record RunSample(Proportion rate, double seconds, Optional<RunSummary> lastHit, int endIndex, boolean hasNewRuns) {}
 
     /** Ends the shrinking early. The smallest scenario so far is the result. */
     static final class ShrinkStoppedException extends RuntimeException {
@@ -93,8 +92,7 @@ final class CandidateEvaluator {
     }
 
     /** Takes the runs of a scenario from {@code startIndex} on, and adds new ones, until their rate is sufficient. */
-    RunSample sample(Scenario scenario, int startIndex, Predicate<Proportion> sufficient)
-            throws InterruptedException {
+    RunSample sample(Scenario scenario, int startIndex, Predicate<Proportion> sufficient) throws InterruptedException {
         RunKey key = key(scenario);
         List<RunSummary> all = resultsOf(key);
         int savedCount = all.size();

@@ -164,8 +164,8 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
         if (result.smallest().isEmpty() || result.rate().hits() == 0) {
             return result;
         }
-        Optional<RunSummary> complete = runner.sample(
-                run.plan(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
+        Optional<RunSummary> complete =
+                runner.sample(run.plan(ShrinkDirectory.renamed(result.smallest().get()), store), runner.executor());
         Optional<Path> shown = complete.filter(run.symptom(anomaly)::isShownBy).map(last -> Path.of(last.runPath()));
         Optional<String> problem = shown.isPresent()
                 ? Optional.empty()

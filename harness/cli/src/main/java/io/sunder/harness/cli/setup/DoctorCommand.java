@@ -28,8 +28,7 @@ public final class DoctorCommand implements Callable<Integer> {
             };
             System.out.printf(Locale.ROOT, "%s  %-12s %s%n", mark, check.subject(), check.description());
         }
-        boolean ready =
-                checks.stream().noneMatch(check -> check.grade() == DoctorCheck.Grade.MISSING);
+        boolean ready = checks.stream().noneMatch(check -> check.grade() == DoctorCheck.Grade.MISSING);
         System.out.println(
                 ready
                         ? "This machine can run clusters."
