@@ -245,7 +245,7 @@ public final class InputRecords {
     }
 
     /** Returns where the records of an input have their ids: as its setting says, or where its template has one. */
-    public List<IdLocation> placesOfId(Input input) {
+    List<IdLocation> placesOfId(Input input) {
         if (!(input.source() instanceof Input.Template template) || input.id().isPresent()) {
             return input.id().stream().toList();
         }
@@ -282,7 +282,7 @@ public final class InputRecords {
     }
 
     /** Returns the number of the input whose {@code {uuid}} a text contains. */
-    public Optional<Long> numberOfUuidIn(String text) {
+    Optional<Long> numberOfUuidIn(String text) {
         return uuid.matcher(text)
                 .results()
                 .map(found -> Long.valueOf(found.group(1)))

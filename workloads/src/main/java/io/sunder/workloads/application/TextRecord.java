@@ -23,7 +23,7 @@ public record TextRecord(Optional<String> key, Optional<String> value, Map<Strin
      * Returns text as it is. Other data of four or eight bytes is a number, as Kafka's serializers write it, and the
      * rest is hexadecimal.
      */
-    public static Optional<String> text(byte @Nullable [] bytes) {
+    static Optional<String> text(byte @Nullable [] bytes) {
         if (bytes == null) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.sunder.extension.application.run;
 
+import io.sunder.workloads.application.ResultIds;
 import io.sunder.extension.application.deployment.ShellCommand;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.Application;

@@ -1,4 +1,4 @@
-package io.sunder.extension.application.run;
+package io.sunder.workloads.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,15 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.Application;
-import io.sunder.workloads.application.Applications;
-import io.sunder.workloads.application.ComparedContent;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.InputRecords;
-import io.sunder.workloads.application.JsonPath;
 import io.sunder.workloads.application.Output.Expected;
-import io.sunder.workloads.application.TextRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,7 @@
-package io.sunder.extension.application.run;
+package io.sunder.workloads.application;
 
 import io.sunder.histories.history.ApplicationContract.Compare;
 import io.sunder.histories.history.event.ApplicationResult;
-import io.sunder.workloads.application.ComparedContent;
-import io.sunder.workloads.application.IdLocation;
-import io.sunder.workloads.application.Input;
-import io.sunder.workloads.application.InputRecords;
-import io.sunder.workloads.application.Output;
-import io.sunder.workloads.application.StoredRecord;
-import io.sunder.workloads.application.TextRecord;
 import io.sunder.workloads.client.WorkloadRecords;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
