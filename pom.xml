@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sunder</groupId>
   <artifactId>sunder-parent</artifactId>
@@ -15,6 +16,17 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <!-- Maven Central requires these three. Only the POMs of a release have them; see docs/how-to/release.md. -->
+  <url>${env.SUNDER_URL}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${env.SUNDER_URL}</url>
+    <connection>scm:git:${env.SUNDER_URL}</connection>
+  </scm>
+  <developers>
+    <developer>
+      <name>${env.SUNDER_DEVELOPER}</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>histories</module>
@@ -35,6 +47,7 @@
   <properties>
     <!-- The version of all modules. A release sets it with -Drevision. -->
     <revision>1.0.0-SNAPSHOT</revision>
+    <flatten.origin>remove</flatten.origin>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -566,9 +579,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- Source jars, Javadoc jars and the bill of materials, for .ci/release. -->
+    <!-- Source jars, Javadoc jars, the bill of materials and signatures, for .ci/release. -->
     <profile>
       <id>release</id>
+      <properties>
+        <flatten.origin>resolve</flatten.origin>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -603,6 +619,7 @@
               <projectType>application</projectType>
               <includeProvidedScope>false</includeProvidedScope>
               <excludeArtifactId>sunder-testkit</excludeArtifactId>
+              <outputName>sunder-${project.version}.cdx</outputName>
               <outputFormat>json</outputFormat>
               <skipAttach>true</skipAttach>
             </configuration>
@@ -611,6 +628,46 @@
                 <phase>package</phase>
                 <goals>
                   <goal>makeAggregateBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Uploads a release as a draft to Maven Central, with the server "central" of the user's settings. -->
+    <profile>
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.sonatype.central</groupId>
+            <artifactId>central-publishing-maven-plugin</artifactId>
+            <version>0.9.0</version>
+            <configuration>
+              <deploymentName>Sunder ${project.version}</deploymentName>
+              <excludeArtifacts>
+                <artifact>sunder-distribution</artifact>
+                <artifact>sunder-testkit</artifact>
+              </excludeArtifacts>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>publish</goal>
                 </goals>
               </execution>
             </executions>
@@ -804,6 +861,11 @@
         <version>1.7.3</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <pomElements>
+            <url>${flatten.origin}</url>
+            <scm>${flatten.origin}</scm>
+            <developers>${flatten.origin}</developers>
+          </pomElements>
           <updatePomFile>true</updatePomFile>
           <outputDirectory>${project.build.directory}</outputDirectory>
         </configuration>

@@ -12,7 +12,7 @@
   <artifactId>sunder-distribution</artifactId>
   <packaging>pom</packaging>
   <name>Sunder :: distribution</name>
-  <description>Collects the jars that the launcher runs, in target/sunder/lib</description>
+  <description>Collects the jars that the launcher runs, in target/sunder/lib, and packs the release archive</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -59,6 +59,53 @@
           <artifactId>sunder-hunt</artifactId>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>archive</id>
+      <dependencies>
+        <!-- Adds nothing to the class path. The archive contains the built-in broker, so it must be built first. -->
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-target-broker</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.7.1</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>archive.xml</descriptor>
+                  </descriptors>
+                  <formats>
+                    <format>tar.gz</format>
+                  </formats>
+                  <finalName>sunder-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 

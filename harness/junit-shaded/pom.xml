@@ -15,6 +15,8 @@
 
   <properties>
     <api.sources>${project.basedir}/../junit/src/main/java</api.sources>
+    <!-- The execution api-sources builds the source jar. -->
+    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>
@@ -152,6 +154,20 @@
           </exclusions>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <sourcepath>${api.sources}</sourcepath>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 

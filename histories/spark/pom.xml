@@ -57,7 +57,9 @@
           </execution>
         </executions>
         <configuration>
-          <outputFile>${project.build.directory}/sunder-spark.jar</outputFile>
+          <finalName>sunder-spark</finalName>
+          <shadedArtifactAttached>true</shadedArtifactAttached>
+          <shadedClassifierName>job</shadedClassifierName>
           <minimizeJar>true</minimizeJar>
           <createDependencyReducedPom>false</createDependencyReducedPom>
           <!-- Spark provides these, and their native code cannot be relocated. -->
