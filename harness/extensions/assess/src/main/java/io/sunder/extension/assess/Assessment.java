@@ -197,12 +197,12 @@ public final class Assessment {
             public void completed(PlannedRun planned, RunSummary result) {
                 listener.accept(runs.computeIfPresent(
                         planned.key().scenario(),
-                        (name, planned) -> new FailureRun(
-                                planned.scenario(),
-                                planned.file(),
+                        (name, failure) -> new FailureRun(
+                                failure.scenario(),
+                                failure.file(),
                                 result,
                                 Optional.ofNullable(damages.get(planned.key()))
-                                        .map(damage -> planned.scenario().sparesMetadata()
+                                        .map(damage -> failure.scenario().sparesMetadata()
                                                 ? damage.permittingLoss()
                                                 : damage))));
             }
