@@ -6,7 +6,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.apache.kafka.common.protocol.ApiKeys;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -18,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,10 +78,11 @@ class ArchitectureTest {
                 .haveNameNotMatching(".*(ReplicaConnection|BrokerConnection|LeaderEndOffsets)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                        "org.apache.kafka.common.protocol..",
-                        "org.apache.kafka.common.message..",
-                        "org.apache.kafka.common.record..",
-                        "org.apache.kafka.common.requests..").and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ApiKeys.class))))
+                                "org.apache.kafka.common.protocol..",
+                                "org.apache.kafka.common.message..",
+                                "org.apache.kafka.common.record..",
+                                "org.apache.kafka.common.requests..")
+                        .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(ApiKeys.class))))
                 .check(CLASSES);
     }
 

@@ -3,7 +3,6 @@ package io.sunder.broker.defect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.Stream;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +65,9 @@ class DefectCatalogueTest {
         for (Defect defect : Defect.values()) {
             String scenario = "defect-" + defect.id().toLowerCase(Locale.ROOT) + ".yaml";
             assertTrue(
-                    Stream.of("../workloads", "../harness/extensions/kafka-faults").anyMatch(module -> Files.exists(Path.of(module, "src/main/resources/scenarios", scenario)))
+                    Stream.of("../workloads", "../harness/extensions/kafka-faults")
+                                    .anyMatch(module ->
+                                            Files.exists(Path.of(module, "src/main/resources/scenarios", scenario)))
                             || tested.contains(defect.name()),
                     "there is neither a scenario " + scenario + " nor a test that enables it");
         }

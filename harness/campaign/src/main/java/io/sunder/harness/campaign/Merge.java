@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. The runs of an
- * unfinished or missing shard count as not done, so that a failed machine never makes a campaign pass.
+ * Joins the directories of the shards of one campaign or hunt into a new directory, without changing them. The runs of
+ * an unfinished or missing shard count as not done, so that a failed machine never makes a campaign pass.
  */
 public final class Merge {
     private static final String MARKER = "merged.json";

@@ -12,7 +12,9 @@ public interface ReferenceBuild {
     /** Describes this reference for the settings that must not change when work is resumed or merged. */
     String describe();
 
-    /** Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing. */
+    /**
+     * Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing.
+     */
     void requireOtherThan(RunSettings tested);
 
     /**
@@ -34,14 +36,14 @@ public interface ReferenceBuild {
         RunSummary prepare(RunSummary result);
 
         /**
-         * Starts to compare a result that has been {@linkplain #prepare prepared} and saved, given the settings of its run.
-         * It does nothing if the result is being compared already.
+         * Starts to compare a result that has been {@linkplain #prepare prepared} and saved, given the settings of its
+         * run. It does nothing if the result is being compared already.
          */
         void add(Origin origin, RunSettings settings, RunSummary result);
 
         /**
-         * Makes the runs that are due. Those that are not urgent are spread over the budget, so that a late finding still
-         * gets its first runs.
+         * Makes the runs that are due. Those that are not urgent are spread over the budget, so that a late finding
+         * still gets its first runs.
          *
          * @param beforeRun called before each run, to make room for its cluster
          */

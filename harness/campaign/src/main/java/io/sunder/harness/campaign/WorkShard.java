@@ -40,8 +40,8 @@ public record WorkShard(int number, int count) {
     }
 
     /**
-     * Returns this shard's entries in their original order. Entries are assigned round-robin after sorting by scenario. In
-     * seed order, with as many scenarios as shards, one shard would get all runs of the slowest scenario.
+     * Returns this shard's entries in their original order. Entries are assigned round-robin after sorting by scenario.
+     * In seed order, with as many scenarios as shards, one shard would get all runs of the slowest scenario.
      */
     public List<PlanEntry> of(List<PlanEntry> all) {
         List<PlanEntry> sorted = all.stream()

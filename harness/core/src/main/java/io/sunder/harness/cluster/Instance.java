@@ -4,8 +4,8 @@ import io.sunder.harness.error.ClusterException;
 import java.util.OptionalInt;
 
 /**
- * One instance of the application, across restarts, as faults see it. Changes are serialized, and throw {@link ClusterException} if they
- * fail. Queries do not block, and may be one poll of the supervisor old.
+ * One instance of the application, across restarts, as faults see it. Changes are serialized, and throw {@link
+ * ClusterException} if they fail. Queries do not block, and may be one poll of the supervisor old.
  */
 public interface Instance {
     /** The state of an instance's processes. */

@@ -1,10 +1,10 @@
 package io.sunder.harness.run;
 
-import io.sunder.harness.run.part.AgedTransactionalIds;
 import io.sunder.harness.error.BestEffort;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.run.admin.ClusterAdmin;
+import io.sunder.harness.run.part.AgedTransactionalIds;
 import io.sunder.harness.run.part.BrokerComparison;
 import io.sunder.harness.run.part.CoordinatorQueries;
 import io.sunder.harness.run.part.ExternalFinalRead;
@@ -24,7 +24,11 @@ import java.util.stream.Stream;
 final class RunParts implements RunPart {
     private final List<RunPart> parts = Stream.concat(
                     Extensions.of(RunPartProvider.class).stream().flatMap(provider -> provider.newParts().stream()),
-                    Stream.of(new CoordinatorQueries.Part(), new AgedTransactionalIds.Part(), new ExternalFinalRead.Part(), new BrokerComparison.Part()))
+                    Stream.of(
+                            new CoordinatorQueries.Part(),
+                            new AgedTransactionalIds.Part(),
+                            new ExternalFinalRead.Part(),
+                            new BrokerComparison.Part()))
             .toList();
 
     @Override

@@ -36,7 +36,9 @@ public interface ClusterRuntime {
     /** Prepares what all runs share, so that a command with many runs fails only once if that is impossible. */
     default void prepare(Console console) {}
 
-    /** Returns why this machine cannot use the runtime, for a command that then chooses another. It may pull an image. */
+    /**
+     * Returns why this machine cannot use the runtime, for a command that then chooses another. It may pull an image.
+     */
     default Optional<String> whyUnavailable(ClusterProgress progress) {
         return Optional.empty();
     }

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The scenarios that are installed with Sunder. Each is a resource {@code scenarios/NAME.yaml}. The core lists its own in
- * {@code scenarios/index.txt}, and an extension lists its own in {@code scenarios/index-EXTENSION.txt}.
+ * The scenarios that are installed with Sunder. Each is a resource {@code scenarios/NAME.yaml}. The core lists its own
+ * in {@code scenarios/index.txt}, and an extension lists its own in {@code scenarios/index-EXTENSION.txt}.
  */
 public final class ScenarioLibrary {
     private static final String DIRECTORY = "/scenarios/";

@@ -6,8 +6,8 @@ import io.sunder.harness.diagnosis.evidence.Violation;
 import java.util.stream.Stream;
 
 /**
- * Recognizes one known bug of Kafka by its cause. A {@link RecognizerProvider} lists it, and {@link Recognizers} decides
- * whether an explanation covers a violation. Only a bug that default hunts hit often has a recognizer.
+ * Recognizes one known bug of Kafka by its cause. A {@link RecognizerProvider} lists it, and {@link Recognizers}
+ * decides whether an explanation covers a violation. Only a bug that default hunts hit often has a recognizer.
  */
 public interface Recognizer {
     KnownBug bug();

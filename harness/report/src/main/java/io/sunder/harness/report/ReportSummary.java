@@ -150,7 +150,9 @@ record ReportSummary(
                 .toList();
     }
 
-    /** Returns the bugs that cover a violation and affect the tested release, as in {@code KAFKA-17754 or KAFKA-20734}. */
+    /**
+     * Returns the bugs that cover a violation and affect the tested release, as in {@code KAFKA-17754 or KAFKA-20734}.
+     */
     private static Optional<String> ticket(Signature signature, Verdict verdict) {
         return verdict.provenance()
                 .flatMap(tested -> Recognizers.bugs().stream()

@@ -67,8 +67,7 @@ public final class HuntBench implements Callable<Integer> {
 
     @Option(
             names = "--cold",
-            description =
-                    "Start new workers for each hunt, as a user's hunt does. Otherwise hunts share warm workers.")
+            description = "Start new workers for each hunt, as a user's hunt does. Otherwise hunts share warm workers.")
     private boolean cold;
 
     @Option(

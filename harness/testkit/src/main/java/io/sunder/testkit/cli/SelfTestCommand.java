@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "selftest",
         subcommands = {CorpusCommands.Save.class, CorpusCommands.Recheck.class},
         description = {
-            "Tests that Sunder finds planted bugs and reports no false alarms.",
+            "Tests that Sunder finds planted bugs, without false alarms.",
             "Runs the scenario of every defect of the built-in broker twice: the defect must be found, and the run without it",
             "must be valid. With --histories, it generates valid histories instead, plants one anomaly in a copy of each,",
             "checks both, and prints the anomalies that were found, missed, or found in addition.",

@@ -42,7 +42,8 @@ public final class Corpus {
                 .filter(planned -> fresh || !isSaved(planned))
                 .collect(Collectors.partitioningBy(
                         planned -> planned.settings().runtime().parallelism().isPresent()));
-        ParallelRunner runner = new ParallelRunner(runs, (planned, created) -> execute(planned, runs), System::nanoTime);
+        ParallelRunner runner =
+                new ParallelRunner(runs, (planned, created) -> execute(planned, runs), System::nanoTime);
         runner.runAll(Objects.requireNonNull(byParallel.get(true)), jobs, listener);
         runner.runAll(Objects.requireNonNull(byParallel.get(false)), 1, listener);
     }

@@ -49,7 +49,8 @@ public record ConfusionMatrix(List<KindRow> rows, long valid, long falseAlarms, 
         }
         List<KindRow> rows = new ArrayList<>();
         byKind.forEach((kind, samplesOfKind) -> rows.add(row(kind, samplesOfKind)));
-        long alarms = samples.stream().filter(sample -> !sample.alarms().isEmpty()).count();
+        long alarms =
+                samples.stream().filter(sample -> !sample.alarms().isEmpty()).count();
         return new ConfusionMatrix(rows, samples.size(), alarms, saved);
     }
 

@@ -75,7 +75,7 @@ class FaultKindsTest {
     @Test
     void everyClassOfFaultIsRegistered() {
         Set<String> classes = new ClassFileImporter()
-                .importPackages("io.sunder.harness.fault").stream()
+                .importPackages("io.sunder.harness.fault", "io.sunder.extension").stream()
                         .filter(one -> one.isAssignableTo(Fault.class) && !one.isInterface())
                         .map(JavaClass::getName)
                         .collect(Collectors.toCollection(TreeSet::new));

@@ -31,7 +31,10 @@ public record Baseline(List<BaselineEntry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** Returns the known bugs of the releases of Apache Kafka, or throws a {@link UsageException} without their extension. */
+    /**
+     * Returns the known bugs of the releases of Apache Kafka, or throws a {@link UsageException} without their
+     * extension.
+     */
     public static Baseline kafka() {
         BundledExtensions.require(Term.OPTION, "--baseline=" + KAFKA);
         return SHIPPED;

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface RunExecutor {
     /**
-     * Runs the scenario and checks its history. The {@link ParallelRunner} measures the duration and handles exceptions.
+     * Runs the scenario and checks its history. The {@link ParallelRunner} measures the duration and handles
+     * exceptions.
      *
      * @param created receives the run directory as soon as it exists, so that an error result can refer to it
      * @throws SunderException if the run cannot be carried out

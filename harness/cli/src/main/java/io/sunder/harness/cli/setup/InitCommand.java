@@ -134,7 +134,8 @@ public final class InitCommand implements Runnable {
     /** The extension that reads the configuration of a cluster. */
     public interface Importer extends Extension {
         /**
-         * Returns the YAML of a scenario without faults, or throws a {@link ScenarioException} if the files are unusable.
+         * Returns the YAML of a scenario without faults, or throws a {@link ScenarioException} if the files are
+         * unusable.
          *
          * @param target the release, instead of the one in the files
          */

@@ -15,8 +15,8 @@ import java.util.function.Function;
  * @param description one line
  * @param templates each is equally likely, and depends on nothing but its argument; the nemesis takes the first fault
  *     of its chain
- * @param onVictim returns the fault for a node that an earlier fault has exposed, such as a new leader; without it, such
- *     a second fault is drawn like any other
+ * @param onVictim returns the fault for a node that an earlier fault has exposed, such as a new leader; without it,
+ *     such a second fault is drawn like any other
  */
 public record NemesisKind(
         String label,

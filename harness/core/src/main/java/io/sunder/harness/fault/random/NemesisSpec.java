@@ -84,7 +84,7 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
         Map<String, String> descriptions = new LinkedHashMap<>();
         NemesisKinds.ALL.forEach(kind -> descriptions.put(kind.label(), kind.description()));
         ScalarSyntax listed = ScalarSyntax.described(descriptions, "is not a kind of random faults");
-return new NamedSyntax("nemesis-kind", new ScalarSyntax(NemesisSpec::kind, listed.schema()));
+        return new NamedSyntax("nemesis-kind", new ScalarSyntax(NemesisSpec::kind, listed.schema()));
     }
 
     private static NemesisKind kind(YamlValue name) {

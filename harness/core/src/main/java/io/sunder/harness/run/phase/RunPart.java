@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A feature of Kafka, or a kind of client, that takes part in a run. A {@link RunPartProvider} adds parts. Each run has its
- * own instance of each, and calls these steps in this order. A part does nothing if the scenario does not use its
+ * A feature of Kafka, or a kind of client, that takes part in a run. A {@link RunPartProvider} adds parts. Each run has
+ * its own instance of each, and calls these steps in this order. A part does nothing if the scenario does not use its
  * feature.
  */
 public interface RunPart extends AutoCloseable {

@@ -84,7 +84,8 @@ final class FindingShrinker {
         Path shrinkDirectory = finding.resolve("shrink");
         TimeBudget budget = new TimeBudget(limit);
         return settings.runtime().replaysExactly()
-                ? Shrinker.forSimulation(rerun, symptom, SHRINK_SEEDS, 1, shrinkDirectory, budget, new ShrinkListener() {})
+                ? Shrinker.forSimulation(
+                        rerun, symptom, SHRINK_SEEDS, 1, shrinkDirectory, budget, new ShrinkListener() {})
                 : new Shrinker(rerun, symptom, SHRINK_RUNS, shrinkDirectory, budget, new ShrinkListener() {});
     }
 

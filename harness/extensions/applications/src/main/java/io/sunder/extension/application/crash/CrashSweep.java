@@ -179,7 +179,8 @@ public final class CrashSweep {
                 file,
                 new TimeBudget(TimeBudget.UNLIMITED),
                 (planned, result) -> conclude(Objects.requireNonNull(byKey.get(planned.key())), result),
-                (planned, result) -> console.print(report().row(Objects.requireNonNull(byKey.get(planned.key())), result)));
+                (planned, result) ->
+                        console.print(report().row(Objects.requireNonNull(byKey.get(planned.key())), result)));
         file.latest(points.stream().map(crashRuns::key).toList())
                 .forEach(result -> results.put(byKey.get(result.key()), result));
     }
@@ -304,6 +305,7 @@ public final class CrashSweep {
     }
 
     private static void write(Path file, CrashRuns crashRuns, CrashPoint point) {
-        Seal.ofThisUser().write(file, ScenarioWriter.text(crashRuns.scenario(point).withoutSecrets()));
+        Seal.ofThisUser()
+                .write(file, ScenarioWriter.text(crashRuns.scenario(point).withoutSecrets()));
     }
 }

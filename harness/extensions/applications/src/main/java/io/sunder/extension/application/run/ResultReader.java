@@ -1,12 +1,12 @@
 package io.sunder.extension.application.run;
 
-import io.sunder.workloads.application.ResultIds;
 import io.sunder.extension.application.deployment.ShellCommand;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.application.IdLocation;
 import io.sunder.workloads.application.Output;
 import io.sunder.workloads.application.RecordCodec;
+import io.sunder.workloads.application.ResultIds;
 import io.sunder.workloads.application.StoredRecord;
 import io.sunder.workloads.application.TextRecord;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ public final class Deployments {
     private Deployments() {}
 
     /**
-     * Returns the environment of a workload with some keys. ApplicationInstance N has the broker {@code 127.0.0.1:port.apply(N)}.
+     * Returns the environment of a workload with some keys. Instance N has the broker {@code 127.0.0.1:port.apply(N)}.
      */
     public static ApplicationEnvironment environment(String keys, Path directory, IntUnaryOperator port) {
         Application application = ScenarioFile.parse(
