@@ -69,7 +69,7 @@ class TestTiersTest {
     void everyTestBelongsToOneTierAndNoTierIsEmpty() throws IOException {
         List<Path> sources = testSources(ROOT);
 
-assertThat(problems(sources)).isEmpty();
+        assertThat(problems(sources)).isEmpty();
         assertThat(usedTags).isEqualTo(unitTestTags);
         Pattern.compile("-Dit.test=(\\w+)")
                 .matcher(Files.readString(ROOT.resolve(".ci/nightly")))
@@ -80,22 +80,23 @@ assertThat(problems(sources)).isEmpty();
     }
 
     /** Returns the tests of a module and of those that its POM lists. */
-private static List<Path> testSources(Path directory) throws IOException {
-List<Path> sources = new ArrayList<>();
-Path tests = directory.resolve("src/test");
-if (Files.isDirectory(tests)) {
-try (Stream<Path> files = Files.walk(tests)) {
-files.filter(file -> file.toString().endsWith(".java") && !file.startsWith(tests.resolve("resources"))).forEach(sources::add);
-}
-}
-Matcher module = MODULE.matcher(Files.readString(directory.resolve("pom.xml")));
-while (module.find()) {
-sources.addAll(testSources(directory.resolve(module.group(1))));
-}
-return sources;
-}
+    private static List<Path> testSources(Path directory) throws IOException {
+        List<Path> sources = new ArrayList<>();
+        Path tests = directory.resolve("src/test");
+        if (Files.isDirectory(tests)) {
+            try (Stream<Path> files = Files.walk(tests)) {
+                files.filter(file -> file.toString().endsWith(".java") && !file.startsWith(tests.resolve("resources")))
+                        .forEach(sources::add);
+            }
+        }
+        Matcher module = MODULE.matcher(Files.readString(directory.resolve("pom.xml")));
+        while (module.find()) {
+            sources.addAll(testSources(directory.resolve(module.group(1))));
+        }
+        return sources;
+    }
 
-/** No module depends on it, so a build with {@code -pl} would leave its tests out. */
+    /** No module depends on it, so a build with {@code -pl} would leave its tests out. */
     @Test
     void theJUnitModuleUsesOnlyTagsThatRunInAllModules() throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve("harness/junit-shaded/src/test/java"))) {

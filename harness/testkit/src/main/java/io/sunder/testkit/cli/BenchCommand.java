@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         subcommands = {HuntBench.class, SimulationBench.class},
-        description = {"Measures parts of Sunder on this machine.", "Each is compared with a baseline in the same run."},
+        description = {"Measures parts of Sunder on this machine.", "Each is compared with a baseline in the same run."
+        },
         footer = {"", "Results from a busy machine are unreliable: compare the ratios, and run the benchmark twice."})
 public final class BenchCommand implements Subcommand {
     @Command(

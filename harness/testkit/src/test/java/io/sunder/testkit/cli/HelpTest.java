@@ -47,7 +47,16 @@ class HelpTest {
         String help = Main.commandLine().getUsageMessage();
         assertThat(help)
                 .containsSubsequence(
-                        "Run:", "  run ", "  broker ", "Search:", "  shrink ", "Analyse:", "  check ", "Set up:", "Extensions:", "  hunt ");
+                        "Run:",
+                        "  run ",
+                        "  broker ",
+                        "Search:",
+                        "  shrink ",
+                        "Analyse:",
+                        "  check ",
+                        "Set up:",
+                        "Extensions:",
+                        "  hunt ");
         assertThat(help.lines()).allMatch(line -> line.length() <= 80);
         assertThat(Main.commandLine().getSubcommands().keySet())
                 .allMatch(name -> help.contains("\n  " + name + " ") || help.contains("'sunder " + name));
