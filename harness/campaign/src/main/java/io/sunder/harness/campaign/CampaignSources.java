@@ -142,6 +142,7 @@ final class CampaignSources {
 
     private void put(String location, String text) {
         RunSettings settings = configurer.settings(location, text, store);
+        Validation.requireExtensions(settings.scenario());
         settings.requireKnownProperties();
         reference.ifPresent(other -> other.requireOtherThan(settings));
         if (settings.runtime().runsInWorker() || settings.scenario().instances() > 0) {

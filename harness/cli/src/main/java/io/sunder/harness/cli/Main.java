@@ -164,12 +164,22 @@ public final class Main implements Runnable {
         } catch (OutOfMemoryError e) {
             System.err.println("sunder: out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g");
         } catch (LinkageError e) {
-            System.err.println("sunder: the installation is damaged (" + e + "); remove target/builds and try again");
+            System.err.println("sunder: " + describe(e));
         } catch (RuntimeException | Error e) {
             // The JVM would exit with 1, which is the exit code for a violation.
             System.err.println("sunder: unexpected error: " + e);
         }
         GracefulShutdown.request(output.end(code));
+    }
+
+    /** The registries are static fields, so their refusal of an extension arrives as the cause of an error. */
+    private static String describe(LinkageError error) {
+        if (error.getCause() instanceof SunderException refusal) {
+            return String.valueOf(refusal.getMessage());
+        }
+        return System.getenv().getOrDefault("SUNDER_CLASSPATH", "").isEmpty()
+                ? "the installation is damaged (" + error + "); remove target/builds and try again"
+                : "a class cannot be loaded (" + error + "); build the jars in SUNDER_CLASSPATH for this version";
     }
 
     static int execute(String... arguments) {

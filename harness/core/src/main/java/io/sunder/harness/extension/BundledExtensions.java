@@ -43,6 +43,11 @@ public final class BundledExtensions {
         return ENTRIES;
     }
 
+    /** Returns whether an extension of this name comes with Sunder. */
+    public static boolean contains(String extension) {
+        return position(extension) < ENTRIES.size();
+    }
+
     /** Returns the rank of an extension. All that are not bundled share the last one. */
     static int position(String extension) {
         return (int) ENTRIES.stream()

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * the {@linkplain BundledExtensions bundled} ones come first, and the others follow by name.
  */
 public final class Extensions {
+    private static final String ADVICE = "; build it for this version of Sunder, or remove its jar";
+
     private static @Nullable List<Extension> installed;
 
     private Extensions() {}
@@ -63,8 +65,18 @@ public final class Extensions {
      */
     public static <P extends Extension, T> List<T> extend(
             String what, List<T> own, Class<P> provider, Function<P, List<T>> items, Function<T, String> name) {
-        Stream<T> added = of(provider).stream().flatMap(extension -> items.apply(extension).stream());
+        Stream<T> added = of(provider).stream().flatMap(extension -> itemsOf(extension, items).stream());
         return unique(what, Stream.concat(own.stream(), added), name);
+    }
+
+    private static <P extends Extension, T> List<T> itemsOf(P extension, Function<P, List<T>> items) {
+        try {
+            return items.apply(extension);
+        } catch (LinkageError e) {
+            Throwable reason = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
+            throw new ClusterException(
+                    "the extension " + extension.name() + " cannot be loaded: " + reason + ADVICE, e);
+        }
     }
 
     private static <T> List<T> unique(String what, Stream<T> items, Function<T, String> name) {
@@ -91,9 +103,7 @@ public final class Extensions {
                     .map(ServiceLoader.Provider::get)
                     .toList();
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new ClusterException(
-                    "an extension cannot be loaded: " + e + "; build it for this version of Sunder, or remove its jar",
-                    e);
+            throw new ClusterException("an extension cannot be loaded: " + e + ADVICE, e);
         }
     }
 }

@@ -74,8 +74,8 @@ public final class Validation {
         }
     }
 
-    /** The core knows these settings, but would not test what they ask for without their extension. */
-    private static void requireExtensions(Scenario scenario) {
+    /** Refuses settings that the core knows, but whose subject it would not test without their extension. */
+    public static void requireExtensions(Scenario scenario) {
         Stream<String> names = Stream.of(
                         scenario.workload().entries().keySet().stream(),
                         scenario.cluster().properties().keySet().stream().map(ClusterSpec::name),

@@ -1,5 +1,8 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.extension.BundledExtensions;
+import io.sunder.harness.extension.Extensions;
+import io.sunder.harness.io.files.ModuleClassPath;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.SimulationEntry;
@@ -60,13 +63,21 @@ final class InstalledSunder {
                                 .split(File.pathSeparator, -1))
                         .filter(entry -> !entry.isEmpty())
                         .map(File::new);
-                return Stream.concat(Stream.of(jars).sorted(), additional)
+                return Stream.of(Stream.of(jars).sorted(), additional, ownExtensions())
+                        .flatMap(files -> files)
                         .map(jar -> url(jar.toPath()))
                         .toArray(URL[]::new);
             }
         }
         throw new ExtensionConfigurationException("a simulation needs an installation of Sunder, but there is none in "
                 + home + "; set the system property sunder.home to an unpacked release or a built checkout");
+    }
+
+    /** Returns the jars or directories of the user's extensions on the test's class path. */
+    private static Stream<File> ownExtensions() {
+        return Extensions.all().stream()
+                .filter(extension -> !BundledExtensions.contains(extension.name()))
+                .map(extension -> ModuleClassPath.location(extension.getClass()).toFile());
     }
 
     private static URL url(Path jar) {

@@ -5,6 +5,8 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.extension.BundledExtensions;
 import io.sunder.harness.extension.Extension;
 import io.sunder.harness.extension.Extensions;
+import io.sunder.harness.fault.nemesis.FaultKinds;
+import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.WorkerRuntime;
@@ -83,7 +85,9 @@ public record DoctorCheck(Grade grade, String subject, String description) {
 
     private static DoctorCheck extensions() {
         List<String> names = Extensions.all().stream().map(Extension::name).toList();
-        String installed = names.isEmpty() ? "none" : String.join(", ", names);
+        // Counting loads the registries, which refuse an invalid extension.
+        String installed = (names.isEmpty() ? "none" : String.join(", ", names)) + " (in all, " + FaultKinds.ALL.size()
+                + " faults and " + NemesisKinds.ALL.size() + " random kinds)";
         List<String> absent = BundledExtensions.absent();
         return absent.isEmpty()
                 ? ok("extensions", installed)

@@ -132,7 +132,7 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
 
     private static String advice(List<FaultKind> similar) {
         if (similar.isEmpty()) {
-            return "'sunder list faults' shows all";
+            return "'sunder list faults' shows all; an extension's jar must be in SUNDER_CLASSPATH";
         }
         return "did you mean "
                 + Suggestion.quoted(similar.stream().map(FaultKind::name).toList(), "or") + "? For example: "

@@ -1,5 +1,6 @@
 package io.sunder.harness.fault.nemesis;
 
+import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.FaultProvider;
@@ -35,9 +36,21 @@ public final class FaultKinds {
 
     /** All kinds, in the order of the documentation: those of the core, and then those of each extension. */
     public static final List<FaultKind> ALL =
-            Extensions.extend("fault", OWN, FaultProvider.class, FaultProvider::faults, FaultKind::name);
+            Extensions.extend("fault", OWN, FaultProvider.class, FaultKinds::providedBy, FaultKind::name);
 
     private FaultKinds() {}
+
+    /** A kind is a key of its entry in a schedule, so it must not hide another key. */
+    static List<FaultKind> providedBy(FaultProvider extension) {
+        List<FaultKind> kinds = extension.faults();
+        for (FaultKind kind : kinds) {
+            if (ScheduleReader.isReserved(kind.name())) {
+                throw new ClusterException("the extension " + extension.name() + " defines a fault '" + kind.name()
+                        + "', which is already a key of the entries in 'faults'; rename the fault");
+            }
+        }
+        return kinds;
+    }
 
     /** Returns the kind with this name. */
     public static Optional<FaultKind> find(String name) {

@@ -106,6 +106,12 @@ public final class ScheduleReader {
         this.asPlanned = asPlanned;
     }
 
+    /** Returns whether a key of an entry has a meaning other than the kind of its fault. */
+    static boolean isReserved(String name) {
+        return Stream.concat(SCHEDULED.common().keys().stream(), CommandFault.KEYS.stream())
+                .anyMatch(key -> key.name().equals(name));
+    }
+
     /**
      * Parses a single fault for immediate injection. It is written as in a scenario, but without an anchor.
      *

@@ -83,8 +83,8 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
     private static Syntax kindSyntax() {
         Map<String, String> descriptions = new LinkedHashMap<>();
         NemesisKinds.ALL.forEach(kind -> descriptions.put(kind.label(), kind.description()));
-        ScalarSyntax listed = ScalarSyntax.described(descriptions, "is not a kind of random faults");
-        return new NamedSyntax("nemesis-kind", new ScalarSyntax(NemesisSpec::kind, listed.schema()));
+        ScalarSyntax labels = ScalarSyntax.described(descriptions, "is not a kind of random faults");
+        return new NamedSyntax("nemesis-kind", labels.checkedBy(NemesisSpec::kind));
     }
 
     private static NemesisKind kind(YamlValue name) {

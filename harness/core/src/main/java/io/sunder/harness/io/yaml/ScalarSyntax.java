@@ -97,6 +97,11 @@ public record ScalarSyntax(Consumer<YamlValue> rule, Consumer<ObjectNode> schema
         });
     }
 
+    /** Returns a copy that checks values with another rule. */
+    public ScalarSyntax checkedBy(Consumer<YamlValue> otherRule) {
+        return new ScalarSyntax(otherRule, schema);
+    }
+
     /** Returns a copy with values that editors propose. */
     public ScalarSyntax examples(String... examples) {
         return new ScalarSyntax(rule, schema.andThen(json -> {
