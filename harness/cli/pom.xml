@@ -54,6 +54,14 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.docker-java</groupId>
+      <artifactId>docker-java-api</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -75,13 +83,6 @@
         <dependency>
           <groupId>io.sunder</groupId>
           <artifactId>sunder-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

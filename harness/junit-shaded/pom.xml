@@ -54,6 +54,27 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>no-extensions</id>
+      <activation>
+        <file>
+          <missing>${basedir}/../extensions/pom.xml</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <testExcludes>
+                <testExclude>**/SimulatedTestsIT.java</testExclude>
+              </testExcludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The extensions that a test can use. Simulations run with the jars in sunder.home, so their libraries are left out. -->
     <profile>
       <id>extensions</id>

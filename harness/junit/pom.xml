@@ -57,17 +57,6 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
-    <!-- Only containers need these two. -->
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.github.docker-java</groupId>
-      <artifactId>docker-java-api</artifactId>
-      <optional>true</optional>
-    </dependency>
     <!-- The user provides the version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -46,6 +46,7 @@
     <dependency>
       <groupId>io.sunder</groupId>
       <artifactId>sunder-known-bugs</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>
@@ -54,6 +55,7 @@
     <dependency>
       <groupId>io.sunder</groupId>
       <artifactId>sunder-assess</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.sunder</groupId>

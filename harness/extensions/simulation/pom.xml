@@ -74,6 +74,10 @@
       <groupId>org.jacoco</groupId>
       <artifactId>org.jacoco.core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -105,13 +109,6 @@
         <dependency>
           <groupId>io.sunder</groupId>
           <artifactId>sunder-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

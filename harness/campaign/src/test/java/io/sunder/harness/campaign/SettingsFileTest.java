@@ -97,28 +97,6 @@ class SettingsFileTest {
     }
 
     @Test
-    void anApplicationIsIdentifiedByItsFilesAndNotByItsDirectory() throws IOException {
-        String description = describeApplication("here", "print(1)", "a");
-
-        assertEquals(description, describeApplication("there", "print(1)", "a"));
-        assertNotEquals(description, describeApplication("here", "print(2)", "a"));
-        assertNotEquals(description, describeApplication("here", "print(1)", "b"));
-    }
-
-    private String describeApplication(String name, String code, String input) throws IOException {
-        String text = """
-                name: copy
-                workload: {name: application, command: python3 app.py, env: {DB_PASSWORD: hunter2}, reads: in,
-                           writes: out, guarantee: at-least-once, input: {file: input.txt}}
-                """;
-        Path home = Files.createDirectories(directory.resolve(name));
-        Files.writeString(home.resolve("app.py"), code);
-        Files.writeString(home.resolve("input.txt"), input);
-        Path file = Files.writeString(home.resolve("copy.yaml"), text);
-        return onProcesses(ScenarioFile.parse(file.toString(), text), text);
-    }
-
-    @Test
     void anotherImageIsAnotherBroker() {
         Scenario scenario = ScenarioFile.parse("calm.yaml", TEXT);
         assertNotEquals(inContainers(scenario, "mine:1"), inContainers(scenario, "mine:2"));

@@ -52,10 +52,6 @@ class ArgumentsTest {
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
             run --log-level debug                 | --log-level needs --runtime simulation
             run --debugger 5005                   | --debugger needs --runtime simulation
-            run --runtime simulation --log-level warn | expected debug or trace
-            run --runtime simulation --debugger 0 | --debugger must be a port from 1 to 65535
-            up --runtime simulation               | cannot use --runtime simulation
-            hunt --runtime process --toxiproxy container | requires nodes in containers
             run --brokers 0                       | --brokers must be at least 1, not 0
             run --brokers two                     | 'two' is not an integer
             run --rate -1                         | --rate must be at least 0, not -1
@@ -99,7 +95,6 @@ class ArgumentsTest {
             explain slice x.jsonl --anomaly lost-write:0 | does not select a finding
             replay nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             replay nothing --target kafka --image kafka=fixed:2 | to replay on one image, omit --target
-            run --runtime simulation --image kafka=fixed:2 | would not test the images {kafka=fixed:2}
             replay nothing --times 0              | --times must be at least 1, not 0
             shrink nothing                        | nothing: no such run: neither a directory with a schedule.yaml nor the name of a run in store
             shrink nothing --times 0              | --times must be at least 1, not 0
@@ -117,7 +112,6 @@ class ArgumentsTest {
             report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
             runn                                  | did you mean 'sunder run'?
             opne latest                           | did you mean 'sunder report open'?
-            run app.yaml --crash-points           | did you mean 'sunder crash-points'?
             run --sead 3                          | --seed
             frobnicate                            | try: sunder --help
             """)
@@ -177,13 +171,7 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "run --print",
-        "run --store ~store",
-        "campaign quickstart --folder ~store",
-        "hunt --folder ~store",
-        "up --store ~store"
-    })
+    @CsvSource({"run --print", "run --store ~store", "campaign quickstart --folder ~store", "up --store ~store"})
     void everyCommandRefusesAnEngineThatDoesNotFitTheRuntime(String command) {
         Invocation.of(folder, command + " --runtime process --toxiproxy container")
                 .expect(ExitCode.USAGE, "--toxiproxy container: requires nodes in containers");

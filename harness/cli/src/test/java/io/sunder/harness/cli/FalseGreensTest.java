@@ -11,7 +11,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,13 +51,6 @@ class FalseGreensTest {
     private void pass(String folder, String scenario, long... seeds) {
         LongStream.of(seeds)
                 .forEach(seed -> new ResultFile(directory.resolve(folder)).add(Results.valid(scenario, seed)));
-    }
-
-    private void hunted(int episodes, int vacuous, String findings) throws IOException {
-        sunder(HUNT).expect(ExitCode.UNKNOWN);
-        write("h/hunt.json", """
-                {"episodes":%d,"seconds":60,"lastNewSeconds":1,"vacuous":%d,"findings":{%s},"untested":[]}
-                """.formatted(episodes, vacuous, findings));
     }
 
     @ParameterizedTest
@@ -109,52 +101,6 @@ class FalseGreensTest {
             Files.delete(directory.resolve("c/settings.tsv"));
         }
         campaign("--seeds 1 --target target-broker --defect KIP-101").expect(ExitCode.USAGE, "settings.tsv");
-    }
-
-    @Test
-    void aMergedHuntNeedsEveryResultThatItsStateCounts() throws IOException {
-        hunted(3, 0, "");
-        pass("h", "hunt", 1, 2);
-        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "counts 3 results, but results.jsonl has 2");
-        assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"1\"", "completeness");
-
-        pass("h", "hunt", 3);
-        sunder("merge ~h --folder ~m").expect(ExitCode.VALID);
-        Files.delete(directory.resolve("h/hunt.json"));
-        sunder("merge ~h --folder ~m").expect(ExitCode.HARNESS, "hunt.json is missing");
-    }
-
-    @Test
-    void aFindingWhoseResultIsTruncatedDoesNotPass() throws IOException {
-        hunted(2, 0, "\"duplicate\":[2]");
-        pass("h", "hunt", 1);
-        Files.writeString(
-                directory.resolve("h/results.jsonl"), "{\"scenario\":\"hunt\",\"se", StandardOpenOption.APPEND);
-        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 2 found duplicate, but its result is missing");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2, 0", "3, 2"})
-    void aHuntNeedsAVerdictInHalfOfItsEpisodes(int vacuous, int exitCode) throws IOException {
-        hunted(2 + vacuous, vacuous, "");
-        pass("h", "hunt", 1, 2);
-        sunder("merge ~h --folder ~m").expect(exitCode);
-    }
-
-    @Test
-    void aHuntDoesNotPassOnTheEpisodesOfEarlierCalls() throws IOException {
-        hunted(1, 0, "");
-        pass("h", "hunt", 1);
-        sunder(HUNT).expect(ExitCode.UNKNOWN, "0 of the 0 episodes of this call");
-    }
-
-    @Test
-    void textFromAFileDoesNotBecomeAWorkflowCommand() throws IOException {
-        hunted(1, 0, "\"::error::a\":[1], \"b\\n  ::stop-commands::c\":[1], \"d ##[error]e\":[1]");
-        pass("h", "hunt", 1);
-        assertThat(sunder("merge ~h --folder ~m").output().lines())
-                .anyMatch(line -> line.contains("stop-commands"))
-                .noneMatch(line -> line.strip().startsWith("::") || line.contains("##["));
     }
 
     @Test

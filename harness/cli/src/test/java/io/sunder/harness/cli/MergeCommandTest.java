@@ -110,19 +110,4 @@ class MergeCommandTest {
         assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~all --fresh"));
         assertThat(folder.resolve("a").resolve(RUN)).exists();
     }
-
-    @Test
-    void aHuntIsCompleteOnlyIfAllItsShardsHaveEnded() throws IOException {
-        for (int number = 1; number <= 2; number++) {
-            sunder("hunt --runtime process --budget 0s --folder ~" + number + " --shard " + number + "/2");
-            addResult(Integer.toString(number), "hunt", number, Status.VALID);
-        }
-        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
-        assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all"));
-
-        // Simulates a shard that was killed.
-        Path shard = folder.resolve("2/shard.json");
-        Files.writeString(shard, Files.readString(shard).replace("\"ended\":true", "\"ended\":false"));
-        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));
-    }
 }

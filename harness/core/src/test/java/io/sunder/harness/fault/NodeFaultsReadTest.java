@@ -23,13 +23,6 @@ class NodeFaultsReadTest {
     @CsvSource(delimiter = '|', textBlock = """
             stop: leader(orders-0), restart-after: 4s                      | StopFault[nodes=leader(orders-0)]
             stop: [1, controller], for: 4s                                 | StopFault[nodes=[1, controller]]
-            corrupt: follower(orders-0)                                    | CorruptFault[nodes=follower(orders-0), partition=orders-0, how=FLIP, where=TAIL]
-            corrupt: {node: 2, partition: orders-1, how: truncate, where: any} | CorruptFault[nodes=2, partition=orders-1, how=TRUNCATE, where=ANY]
-            corrupt: {node: leader(orders-1), where: index}                | CorruptFault[nodes=leader(orders-1), partition=orders-1, how=FLIP, where=INDEX]
-            clock-skew: {nodes: leader(orders-0), by: -10m}                | ClockSkewFault[nodes=leader(orders-0), by=PT-10M]
-            clock-skew: {nodes: controller, by: 1.5s}                      | ClockSkewFault[nodes=controller, by=PT1.5S]
-            disk-full: leader(orders-0)                                    | DiskFullFault[nodes=leader(orders-0), megabytes=64]
-            disk-full: {nodes: [1, 2], megabytes: 32}                      | DiskFullFault[nodes=[1, 2], megabytes=32]
             rolling-restart: brokers                                       | RollingFault[nodes=[1, 2, 3], eachWithin=PT1M, upgrade=Optional.empty]
             rolling-restart: controllers                                   | RollingFault[nodes=[101, 102, 103], eachWithin=PT1M, upgrade=Optional.empty]
             rolling-restart: all                                           | RollingFault[nodes=[101, 102, 103, 1, 2, 3], eachWithin=PT1M, upgrade=Optional.empty]
@@ -54,16 +47,7 @@ class NodeFaultsReadTest {
             stop: 4                                       | there is no node 4
             rolling-restart: {each-within: 9s}            | the key 'nodes' is missing
             rolling-restart: {nodes: brokers, pause: 1s}  | unknown key 'pause'
-            corrupt: 2                                    | the key 'partition' is missing
-            corrupt: {node: 2, partition: orders-7}       | no topic of this scenario has a partition 'orders-7'
-            corrupt: {node: controller, partition: orders-0} | 'controller' is a controller
-            corrupt: {node: 2, partition: orders-0, how: melt}   | 'melt' is not a type of corruption
-            corrupt: {node: 2, partition: orders-0, where: here} | 'here' is not a location
             upgrade: pulsar                               | unknown target 'pulsar'
-            clock-skew: {nodes: 1, by: 0s}                | '0s' is not a clock offset
-            clock-skew: {nodes: 1, by: fast}              | 'fast' is not a clock offset
-            disk-full: controller                         | 'controller' is a controller
-            disk-full: {nodes: 1, megabytes: 1}           | 1 is out of range
             rolling-restart: everybody                    | 'everybody' is not a node
             rolling-restart: brokers, restart-after: 2s   | applies only to kill and other
             """)

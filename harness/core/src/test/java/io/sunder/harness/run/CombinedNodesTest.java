@@ -8,7 +8,6 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.Addresses;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.LoopbackAddresses;
-import io.sunder.harness.scenario.ScenarioFile;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -65,19 +64,5 @@ class CombinedNodesTest {
                 .hasMessageContaining("except to broker,controller");
         assertThatThrownBy(() -> ClusterSpec.of(Target.parse("target-broker")).withProperties(ROLES))
                 .hasMessageContaining("need Apache Kafka");
-    }
-
-    @Test
-    void faultsThatNeedSeparateControllersAreRejected() {
-        require("lose-unflushed: 1");
-        assertThatThrownBy(() -> require("wipe: 3")).hasMessageContaining("a voter must keep its metadata log");
-        assertThatThrownBy(() -> require("cut: {links: quorum}"))
-                .hasMessageContaining("links that start at a controller");
-    }
-
-    private static void require(String fault) {
-        ValidationTest.require(ScenarioFile.parse(
-                "file",
-                "name: x\nproperties: {process.roles: 'broker,controller'}\nfaults: [{at: 1s, " + fault + "}]"));
     }
 }

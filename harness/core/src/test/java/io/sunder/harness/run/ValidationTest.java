@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.run.phase.TopicSetup;
-import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -35,23 +34,16 @@ public class ValidationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             kfake         | faults: [{at: 1s, cut: 2>1}]           | 'f1' (cut) needs links between brokers
-            kfake         | faults: [{at: 1s, lose-unflushed: 1}]  | needs 'lose-unflushed' among the target's faults
             redpanda      | faults: [{at: 1s, kill: 101}]          | needs the node 101
             kafka         | faults: [{at: 1s, cut: 1>s3}]          | needs the node service(s3)
             kfake         | properties: {num.io.threads: 1}        | the target does not support the property num.io.threads
             target-broker | properties: {log.dirs: 'a,b'}          | the target does not support the property log.dirs
-            target-broker | faults: [{at: 1s, tear-files: 1}]      | needs the log files of Apache Kafka
-            kafka         | faults: [{at: 1s, move-replicas: 1}]   | needs several log directories
-            kafka         | faults: [{at: 1s, fail-log-dir: {nodes: 1, log-dir: a}}] | needs several log directories
             kfake         | faults: [{when: {event: election}, kill: 1}] | cannot read this target's metadata log
             kafka         | brokers: 1, properties: {process.roles: 'broker,controller'}, faults: [{when: {event: election}, kill: 1}] | of a single combined node
             tansu         | brokers: 1, jvm: {heap-mb: 64}         | whose JVMs Sunder starts
             kafka         | max-unavailable: 5s, workload: {consumer-rate: 5} | 'consumer-rate' causes by itself
-            target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
-            kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
             target-broker | workload: {name: txn}                  | the workload txn needs transactions: use --target kafka
             target-broker | workload: {name: group}                | the workload group needs consumer groups
-            target-broker | workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | the workload application needs consumer groups
             target-broker | workload: {consumer: {group.id: g}}    | needs consumer groups: remove its consumers' group.id
             target-broker | faults: [{at: 1s, kill: coordinator(g)}] | (kill) needs consumer groups
             target-broker | faults: [{at: 1s, cut: {from: client, to: txn-coordinator(t)}}] | (cut) needs transactions
@@ -63,7 +55,6 @@ public class ValidationTest {
             kafka         | security: {tls: clients}, faults: [{when: {event: {is: request, api: Produce}}, kill: 1}] | TLS hides its event
             kafka         | security: {tls: all}, faults: [{when: {event: truncation}, kill: 1}] | TLS hides its event
             kafka         | claim: [availability]                  | outages have no limit
-            kafka         | claim: [atomicity], workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | of an application are not recorded
             tansu         | brokers: 3                             | the target supports at most 1
             kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
             bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder
@@ -135,32 +126,5 @@ public class ValidationTest {
                         "needs transactions", "needs groups", "needs idempotent producers", "needs ElectLeaders");
         assertThatThrownBy(() -> TopicSetup.replicated(txn, key -> List.of(1)))
                 .hasMessageContaining("'f1' (kill) needs replication");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            process    | faults: [{at: 1s, power-loss: 1}]               | (power-loss) needs a simulation
-            process    | faults: [{at: 1s, remote-store-error: 1}]       | needs a tiered topic
-            docker     | nemesis: {kinds: [threads]}                     | its nemesis 'threads' needs a simulation
-            simulation | faults: [{at: 1s, run: a, heal: b, witness: c}] | use --runtime process or docker
-            """)
-    void aMissingRuntimeOrRemoteStoreIsNamedAndCannotBeAdapted(String runtime, String rest, String message) {
-        Scenario scenario = scenario("kafka", rest);
-        assertThatThrownBy(() -> Validation.require(
-                        scenario,
-                        ScenarioCapabilities.of(
-                                scenario, Runtimes.named(runtime).capabilities())))
-                .hasMessageContaining(message)
-                .hasMessageNotContaining("--adapt");
-        assertEquals(scenario, Adaptation.of(scenario, note -> {}));
-    }
-
-    @Test
-    void partsAdaptTheirOwnSettings() {
-        Scenario scenario = scenario("kfake", "workload: {name: txn, epochs-left: 1, metadata-rate: 5}");
-        assertThatThrownBy(() -> require(scenario)).hasMessageContainingAll("metadata-rate", "epochs-left", "--adapt");
-        List<String> notes = new ArrayList<>();
-        require(Adaptation.of(scenario, notes::add));
-        assertThat(notes).containsExactly("without its metadata-rate", "without its epochs-left");
     }
 }

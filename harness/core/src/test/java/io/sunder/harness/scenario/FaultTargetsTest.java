@@ -33,7 +33,6 @@ class FaultTargetsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             log | {at: 1s, kill: leader(__transaction_state-0)} | the workload's internal partitions are []
             txn | {at: 1s, elect: {partition: __transaction_state-0, type: unclean}} | cannot have an unclean election
-            txn | {at: 1s, corrupt: {node: leader(__transaction_state-0)}} | partition
             log | {at: 1s, kill: not(leader(nope-0))} | has a partition 'nope-0'
             log | {at: 1s, kill: not(controller)} | chooses among brokers
             log | {at: start, kill: 1, for: 1s} | supports only link faults

@@ -135,8 +135,6 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, latency: 3s}}]"  | unknown key 'latency'; known: link, from, to, links, node, direction
             "name: x\\nfaults: [{at: 1s, cut: {link: 2>1, direction: up}}]"| 'up' is not a direction
             "name: x\\nfaults: [{at: 1s, pause: 1, restart-after: 3s}]"    | applies only to kill
-            "name: x\\nfaults: [{at: 1s, wipe: 101}]"                       | only brokers can lose their data
-            "name: x\\nfaults: [{at: 1s, lose-unflushed: [1, controller]}]" | 'controller' is a controller
             "name: x\\nfaults: [{id: a, at: 1s, kill: 1}, {id: a, at: 1s, kill: 1}]" | the fault id 'a' appears twice
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetsch, message: request}}]" | s.yaml:2:42: scenario.faults[0].hold.api: Kafka has no API 'Fetsch'; one such as Fetch, FetchSnapshot was expected
             "name: x\\nfaults: [{at: 1s, hold: {link: 2>1, api: Fetch}}]"  | the key 'message' is missing
@@ -195,16 +193,6 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0}}]"    | the key 'leader' or 'type' is missing
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: clean}}]" | 'clean' is not a type of election
             "name: x\\nfaults: [{at: 1s, elect: {partition: orders-0, type: unclean, leader: 1}}]" | 'leader' and 'type' cannot be combined
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: any}}]" | 'any' is not a list of brokers; rotate or random
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 1]}}]" | a list of distinct brokers
-            "name: x\\nfaults: [{at: 1s, reassign: {partition: orders-0, to: [1, 4]}}]" | there is no broker '4'
-            "name: x\\nfaults: [{at: 1s, throttle-replication: {partition: orders-0, bytes-per-second: 0}}]" | 0 is out of range
-            "name: x\\nfaults: [{at: 1s, config: {set: {a: 1}}}]"           | the key 'topic' or 'brokers' is missing
-            "name: x\\nfaults: [{at: 1s, config: {topic: nope, set: {a: 1}}}]" | there is no topic 'nope'
-            "name: x\\nfaults: [{at: 1s, config: {brokers: controller, set: {a: 1}}}]" | only brokers have settings that can be changed
-            "name: x\\nfaults: [{at: 1s, config: {brokers: all, set: {min.insync.replicas: 1}}}]" | set it for a topic instead
-            "name: x\\nworkload: {name: group}\\nfaults: [{at: 1s, config: {topic: __consumer_offsets, set: {unclean.leader.election.enable: true}}}]" | cannot be changed for an internal topic
-            "name: x\\nfaults: [{at: 1s, config: {topic: orders, set: {}}}]" | at least one setting was expected
             ""                                                             | the file is empty
             """)
     void saysWhereAndWhatIsWrong(String text, String problem) {
@@ -283,7 +271,6 @@ class ScenarioFileTest {
             kill: [broker-1, controller-101]                | kill: [1, 101]
             pause: not(broker-2)                            | pause: not(2)
             bridge: {node: broker-1, sides: [[broker-2], [3]]} | bridge: {node: 1, sides: [[2], [3]]}
-            reassign: {partition: orders-0, to: [broker-2]} | reassign: {partition: orders-0, to: [2]}
             cut: 2-to-1                                     | cut: 2>1
             cut: broker-2-to-controller-101                 | cut: 2>101
             cut: client-to-leader(orders-0)                 | cut: {from: client, to: leader(orders-0)}

@@ -83,12 +83,4 @@ class ScenarioWarningsTest {
                 .isEmpty();
         assertThat(warnings("", outgoing, "kill: leader(P)")).hasSize(1);
     }
-
-    @Test
-    void theLibraryGetsNone() {
-        assertThat(ScenarioLibrary.names())
-                .flatMap(name -> warnings(
-                        ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow())))
-                .isEmpty();
-    }
 }

@@ -91,7 +91,7 @@ class WorkloadParserTest {
             {name: log, transactors: 2}                          | unknown key 'transactors'
             {name: group, sends: 2}                              | unknown key 'sends'
             {name: txn, sends: 0}                                | 0 is out of range
-            {name: queue}                                        | log, txn, group, share, follower-read or application was expected
+            {name: queue}                                        | log, txn, group, share or follower-read was expected
             {record-keys: -1}                                    | -1 is out of range
             {misbehave: commit-ahead}                            | unknown key 'misbehave'
             {name: group, misbehave: process-twice}              | commit-ahead or forget-commit was expected

@@ -86,14 +86,14 @@ class TestSettingsTest {
                         .seed());
     }
 
-    @SunderTest(runtime = NodeRuntime.SIMULATION)
-    private static final class InSimulation {}
+    @SunderTest(runtime = NodeRuntime.DOCKER)
+    private static final class InContainers {}
 
     @Test
     void theAnnotationOrAParameterSelectsTheRuntime() {
         assertEquals(Runtimes.byDefault(), runtime(Plain.class, Map.of()));
-        assertEquals(Runtimes.named("simulation"), runtime(InSimulation.class, Map.of()));
-        assertEquals(Runtimes.named("docker"), runtime(InSimulation.class, Map.of("sunder.runtime", "docker")));
+        assertEquals(Runtimes.named("docker"), runtime(InContainers.class, Map.of()));
+        assertEquals(Runtimes.named("process"), runtime(InContainers.class, Map.of("sunder.runtime", "process")));
         assertThrows(IllegalArgumentException.class, () -> runtime(Plain.class, Map.of("sunder.runtime", "podman")));
     }
 

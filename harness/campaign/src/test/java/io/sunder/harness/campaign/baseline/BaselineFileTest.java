@@ -9,34 +9,16 @@ import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.VersionRange;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BaselineFileTest {
-    private static final BaselineEntry ENTRY = new BaselineEntry(
-            "OURS-1: \"#2\"",
-            "two\nlines",
-            Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
-            Set.of(AnomalyKind.G1A),
-            Set.of(Fact.AFTER_CRASH),
-            Optional.empty(),
-            Optional.of("hunt"),
-            Optional.of("KAFKA-20734"),
-            Optional.of("in,out"));
-
-    @TempDir
-    private Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -67,37 +49,12 @@ class BaselineFileTest {
             versions: {kafka: 4.4.0}, anomalies: [duplicate], error: Unexpected            | only the anomaly node-exit
             versions: {kafka: 4.4.0}, anomalies: [node-exit], error: ' '                   | a part of a node's last error
             versions: {kafka: 4.4.0}, anomalies: [lost-result], facts: [result-dropped]    | other applications
-            versions: {kafka: 4.5.0}, anomalies: [duplicate], bug: KAFKA-15592             | KAFKA-15591
             anomalies: [duplicate], facts: [result-dropped]                                | key 'versions' is missing
             """)
     void anInvalidEntryIsRefusedWithItsPosition(String keys, String problem) {
         assertThatThrownBy(() -> BaselineFile.parse("known.yaml", "findings:\n  - {ticket: A-1, " + keys + "}"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContainingAll("known.yaml:2:", problem);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "# ours\nfindings:",
-                "# ours\nfindings: []",
-                "# ours\ninclude: kafka",
-                "# ours\nfindings:\n- {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a}",
-                "findings:\n    - {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a} # ours"
-            })
-    void anEntryIsAppendedAndCommentsStay(String old) throws IOException {
-        String text = BaselineFile.withEntries(Files.writeString(directory.resolve("a.yaml"), old), List.of(ENTRY));
-
-        assertThat(text).contains("# ours");
-        assertThat(BaselineFile.parse("a", text)).contains(ENTRY).containsAll(BaselineFile.parse("a", old));
-    }
-
-    @Test
-    void aFileThatDoesNotEndWithItsFindingsIsNotChanged() throws IOException {
-        Path file = Files.writeString(directory.resolve("a.yaml"), "findings: []\ninclude: kafka\n");
-
-        assertThatThrownBy(() -> BaselineFile.withEntries(file, List.of(ENTRY)))
-                .hasMessageContaining("add this manually");
     }
 
     @Test

@@ -12,7 +12,8 @@ import java.util.Map;
 /** Results for tests. */
 public final class Results {
     /** A valid history in which one record was lost with acks=1. */
-    public static final Path ALLOWED_LOSS = Path.of("../../histories/examples/legal-loss-acks-1.jsonl");
+    public static final Path ALLOWED_LOSS =
+            Path.of(System.getProperty("sunder.home"), "histories/examples/legal-loss-acks-1.jsonl");
 
     private Results() {}
 

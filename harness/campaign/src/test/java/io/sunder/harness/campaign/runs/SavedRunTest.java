@@ -6,12 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.Runtimes;
-import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runner.RunResult;
-import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -105,28 +101,6 @@ class SavedRunTest {
     }
 
     @Test
-    void realNodesRepeatASimulatedRunWithoutTheFaultsThatOnlyASimulationCanInject() throws IOException {
-        String scenario = ScenarioWriter.text(ScenarioFile.parse("s", """
-                name: s
-                faults:
-                  - {id: slow, at: 1s, slow-disk: 1, for: 1s}
-                  - {id: crash, at: 1s, kill: 2, restart-after: 2s}
-                """));
-        Files.writeString(first.resolve("scenario.yaml"), scenario);
-        Files.writeString(first.resolve("schedule.yaml"), scenario + "run: {runtime: simulation}\n");
-        SavedRun simulated = SavedRun.open("latest", store);
-        SavedRun real = simulated.on(Runtimes.named("process"));
-
-        assertEquals(List.of(), simulated.omittedFaults());
-        assertEquals(List.of("slow"), real.omittedFaults());
-        for (boolean exact : List.of(true, false)) {
-            assertEquals(
-                    List.of("crash"),
-                    real.scenario(exact).faults().stream().map(FaultSpec::id).toList());
-        }
-    }
-
-    @Test
     void aMissingOrIncompleteRunIsRefusedWithAReason() throws IOException {
         Path broken = Files.createDirectories(store.resolve("s/broken"));
         Files.writeString(broken.resolve("scenario.yaml"), "name: s");
@@ -138,20 +112,5 @@ class SavedRunTest {
     private String message(String run) {
         return String.valueOf(assertThrows(ScenarioException.class, () -> SavedRun.open(run, store))
                 .getMessage());
-    }
-
-    @Test
-    void aRunOfANamedImageIsRepeatedOnlyInContainers() throws IOException {
-        Files.writeString(first.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker, kafka: 'fork:1'"));
-        Files.writeString(second.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker"));
-        SavedRun fork = SavedRun.open(
-                first.toString(), store, new TrustPolicy(TrustPolicy.strict().seal(), true, notice -> {}));
-        ClusterRuntime simulation = Runtimes.forExactReplay();
-
-        assertEquals(fork, fork.on(fork.runtime()));
-        assertThrows(ScenarioException.class, () -> fork.on(simulation));
-        assertEquals(
-                simulation,
-                SavedRun.open(second.toString(), store).on(simulation).runtime());
     }
 }

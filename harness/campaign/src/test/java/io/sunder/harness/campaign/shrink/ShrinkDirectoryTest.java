@@ -11,7 +11,6 @@ import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,23 +98,5 @@ class ShrinkDirectoryTest {
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
                 .shrink(scenario, scenario);
-    }
-
-    @Test
-    void theCommandHasOnlyNonDefaultOptions() {
-        assertEquals(
-                "sunder run s.yaml",
-                ShrinkReport.command(
-                        Path.of("s.yaml"),
-                        Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
-        assertEquals(
-                "sunder run s.yaml --runtime simulation",
-                ShrinkReport.command(Path.of("s.yaml"), Map.of("runtime", "simulation", "kafka", "my/kafka:7")));
-        String runtime = Runtimes.isDefault(Runtimes.named("docker")) ? "" : " --runtime docker";
-        assertEquals(
-                "sunder run s.yaml" + runtime + " --toxiproxy container --image kafka=my/kafka:7",
-                ShrinkReport.command(
-                        Path.of("s.yaml"),
-                        Map.of("runtime", "docker", "toxiproxy", "container", "kafka", "my/kafka:7")));
     }
 }

@@ -82,22 +82,6 @@ class ShrinkerTest {
     }
 
     @Test
-    void anApplicationKeepsItsTopicsAndSettings() throws InterruptedException {
-        Scenario original = ScenarioFile.parse("copy", """
-                name: copy
-                topics: [{name: in, partitions: 4}, {name: dead-letters}]
-                workload: {name: application, command: ./copy, reads: in, writes: out, guarantee: exactly-once}
-                faults: [{at: 3s, kill: instance(1), restart-after: 2s}]
-                """);
-        FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
-
-        Scenario smallest = shrink(original, broker, 3, PLENTY).smallest().orElseThrow();
-
-        assertEquals(Set.of("in-0", "out-0", "dead-letters-0"), Set.copyOf(smallest.partitions()));
-        assertEquals(original.workload().application(), smallest.workload().application());
-    }
-
-    @Test
     void shrinkFaultsChangesNothingButTheFaults() throws InterruptedException {
         ShrinkResult shrunk =
                 shrinker(directory, needing("f7", "f8", 1, 42), 3, PLENTY).shrinkFaults(twenty());

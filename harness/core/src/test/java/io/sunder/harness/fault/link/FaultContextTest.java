@@ -32,8 +32,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,14 +39,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.record.internal.FileRecords;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,7 +116,6 @@ class FaultContextTest {
             isolate: {node: 1, clients: true}                      | 1>101 1>2 1>3 2>1 3>1 client>1
             halves: [1, 2]                                         | 1>101 1>3 2>101 2>3 3>1 3>2
             stop: leader(orders-0)                                 | broker-1
-            corrupt: isr-follower(orders-0)                        | broker-3
             rolling-restart: [3, leader(orders-0)]                 | broker-3 broker-1
             upgrade: kafka:4.4.0                                   | controller-101 broker-1 broker-2 broker-3
             isolate: {node: 1, links: client}                      | client>1
@@ -142,8 +134,6 @@ class FaultContextTest {
             hold: {links: controller, api: AlterPartition, message: request} | 1>101 2>101 3>101
             cut: {from: coordinator(g), to: txn-coordinator(t)}    | 2>3
             kill: leader(orders-0)                                 | broker-1
-            wipe: isr-follower(orders-0)                           | broker-3
-            lose-unflushed: [1, 2]                                 | broker-1 broker-2
             pause: [2, controller]                                 | broker-2 controller-101
             elect: {partition: orders-0, leader: 2}                | broker-2
             """)
@@ -266,56 +256,6 @@ class FaultContextTest {
         assertEquals(NodeState.RUNNING, cluster.state(2));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"wipe", "lose-unflushed"})
-    void aDiskThatLostRecordsIsAWitness(String kind, @TempDir Path data) throws IOException {
-        Path log = Files.createDirectory(data.resolve("orders-0")).resolve("00000000000000000000.log");
-        try (FileRecords records = FileRecords.open(log.toFile())) {
-            records.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[9])));
-        }
-        cluster.data = Optional.of(data);
-        Injection fault = build(kind + ": 2");
-        assertTrue(fault.witness().isEmpty());
-        fault.start();
-
-        assertEquals(NodeState.STOPPED, cluster.state(2));
-        assertTrue(fault.witness().orElseThrow().startsWith("broker-2 was killed, and "));
-        fault.heal();
-        fault.heal();
-        assertEquals(NodeState.RUNNING, cluster.state(2));
-        assertTrue(fault.witness().isPresent(), "what was lost stays lost");
-    }
-
-    /** Resolving a role draws random numbers, while a replay that names the node does not. */
-    @Test
-    void aReplayDamagesTheSameBytes(@TempDir Path first, @TempDir Path second) throws IOException {
-        List<String> proofs = new ArrayList<>();
-        for (Path data : List.of(first, second)) {
-            Path log = Files.createDirectory(data.resolve("orders-0")).resolve("00000000000000000000.log");
-            try (FileRecords records = FileRecords.open(log.toFile())) {
-                for (int i = 0; i < 50; i++) {
-                    records.append(MemoryRecords.withRecords(i, Compression.NONE, new SimpleRecord(new byte[99])));
-                }
-            }
-            cluster.data = Optional.of(data);
-            Injection fault = build("corrupt: {node: " + (proofs.isEmpty() ? "follower(orders-0)" : "[2, 3]")
-                    + ", partition: orders-0, where: any}");
-            fault.start();
-            proofs.add(fault.witness().orElseThrow().replaceFirst("^.*? in its", ""));
-            fault.heal();
-        }
-        assertTrue(proofs.get(1).startsWith(proofs.get(0)), proofs::toString);
-    }
-
-    @Test
-    void aDiskThatLostNothingIsNoWitness(@TempDir Path data) {
-        cluster.data = Optional.of(data);
-        Injection fault = build("lose-unflushed: 2");
-        fault.start();
-        fault.heal();
-        assertTrue(fault.witness().isEmpty());
-    }
-
     @Test
     void cannotKillAStoppedNode() {
         cluster.node(2).kill();
@@ -346,15 +286,6 @@ class FaultContextTest {
         pause.heal();
 
         assertEquals(NodeState.STOPPED, cluster.state(2));
-    }
-
-    @Test
-    void aFaultForBrokersRefusesTheControllerOfAnEvent() {
-        Fault wipe = FaultFixture.read("wipe: event(receiver)", 1);
-
-        FaultException refusal =
-                assertThrows(FaultException.class, () -> prepared(wipe.mapSelectors(any -> new Selector.ById(101)), 1));
-        assertEquals("wipe needs a broker, not controller-101", refusal.getMessage());
     }
 
     @Test

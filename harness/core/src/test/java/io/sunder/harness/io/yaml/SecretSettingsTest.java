@@ -16,12 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretSettingsTest {
-    private static final String TEXT = """
-            name: s
-            properties: {ssl.key.password@2: hunter2}
-            workload: {producer: {sasl.jaas.config: hunter2}, consumer: {ssl.truststore.password: hunter2}}
-            faults: [{id: f1, at: 1s, config: {brokers: all, set: {listener.name.client.ssl.keystore.password: hunter2}}}]
-            """;
 
     @ParameterizedTest
     @ValueSource(
@@ -165,22 +159,6 @@ class SecretSettingsTest {
         for (String place : List.of("plugin.url", "in its topic t", "'client'", "its fault f1")) {
             assertTrue(message.contains(place), message);
         }
-    }
-
-    @Test
-    void aWrittenScenarioListsItsMissingSecrets() {
-        Scenario scenario = ScenarioFile.parse("s.yaml", TEXT);
-        scenario.requireSecrets();
-        assertEquals(scenario, ScenarioFile.parse("again", ScenarioWriter.textWithSecrets(scenario)));
-
-        Scenario written = ScenarioFile.parse("scenario.yaml", ScenarioWriter.text(scenario));
-        assertEquals(scenario.withoutSecrets(), written);
-        String message =
-                assertThrows(ScenarioException.class, written::requireSecrets).getMessage();
-        assertTrue(message.contains("ssl.key.password@2 (--property ssl.key.password@2=VALUE"), message);
-        assertTrue(message.contains("sasl.jaas.config (in its workload's 'producer')"), message);
-        assertTrue(message.contains("ssl.truststore.password (in its workload's 'consumer')"), message);
-        assertTrue(message.contains("listener.name.client.ssl.keystore.password (in its fault f1)"), message);
     }
 
     @Test

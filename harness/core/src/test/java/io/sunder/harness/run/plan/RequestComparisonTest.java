@@ -3,9 +3,6 @@ package io.sunder.harness.run.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioLibrary;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,15 +114,5 @@ class RequestComparisonTest {
         RunSettings settings = settings("properties: {unclean.leader.election.enable@" + node + ": true}");
 
         assertThat(RequestComparison.uncleanElections(settings.cluster())).contains(enabled);
-    }
-
-    @Test
-    void theLibraryGetsNoWarning() {
-        assertThat(ScenarioLibrary.names()).allSatisfy(name -> {
-            String text = ScenarioLibrary.text(name).orElseThrow();
-            RunSettings settings =
-                    ScheduleFile.replaySettings(Map.of(), ScenarioFile.parse(name, text), text, Path.of("store"));
-            assertThat(RequestComparison.beforeStart(settings)).isEmpty();
-        });
     }
 }

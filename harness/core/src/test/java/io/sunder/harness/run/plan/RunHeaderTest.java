@@ -160,19 +160,6 @@ class RunHeaderTest {
     }
 
     @Test
-    void aPlannedFaultChangesNothing() {
-        HistoryHeader planned = header("""
-                faults:
-                  - {at: 1s, config: {topic: orders, set: {min.insync.replicas: 1, retention.ms: 100}}}
-                  - {at: 2s, config: {brokers: all, set: {producer.id.expiration.ms: 100}}}
-                  - {at: 3s, reassign: {partition: orders-0, to: [1]}}
-                  - {at: 4s, clock-skew: {nodes: 1, by: 12000m}}
-                """);
-
-        assertEquals(header("").contract(), planned.contract());
-    }
-
-    @Test
     void onlyATopicThatAllBrokersFlushHasAFlushInterval() {
         HistoryHeader header = header("topics: [{name: a, config: {flush.messages: 1}}, {name: b}]");
         assertEquals(1, header.contract("a-0").flushMessages());

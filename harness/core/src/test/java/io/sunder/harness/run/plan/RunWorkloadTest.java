@@ -69,13 +69,6 @@ class RunWorkloadTest {
     }
 
     @Test
-    void aTopicThatIsToBeCompactedLaterTakesOnlyRecordsWithKeys() {
-        assertEquals(50, keys(of("properties: {log.cleanup.policy: compact}")));
-        String later = "faults: [{at: 5s, config: {topic: orders, set: {cleanup.policy: compact}}, for: 5s}]";
-        assertEquals(50, keys(of(later)));
-    }
-
-    @Test
     void aPlainTopicBesideACompactedOneGetsNoKeys() {
         Scenario scenario = of("topics: [{name: views}, {name: counts, config: {cleanup.policy: compact}}]");
         assertEquals(0, keys(scenario, "views"));

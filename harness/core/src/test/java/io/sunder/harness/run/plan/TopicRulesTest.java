@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.run.ValidationTest;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioLibrary;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class TopicRulesTest {
     private static void require(String target, String rest) {
@@ -23,15 +20,12 @@ class TopicRulesTest {
             kafka       | topics: [{name: t, config: {segment.ms: 2s}}]                   | Not a number of type LONG
             kafka       | topics: [{name: t, config: {compression.type: zip}}]            | String must be one of
             kafka       | properties: {log.cleanup.policy@2: compcat}                     | the property log.cleanup.policy@2: Invalid value
-            kafka       | faults: [{at: 1s, config: {topic: orders, set: {cleanup.policy: compcat}}}] | 'f1' (config): Invalid value
             kafka:4.4.0 | features: {metadata.version: 1}  | is 1, but the target supports the levels from 7 to 33
             kafka:4.4.0 | features: {metadata.version: 99} | is 99, but the target supports the levels from 7 to 33
             kafka:3.9.1 | features: {metadata.version: 22} | from 4 to 21
             kafka:9.0.0 | features: {metadata.version: 6}  | from 7 on
             kafka:3.9.1 | workload: {name: share}          | needs share groups
             kafka:4.0.0 | workload: {name: share}          | needs share groups
-            kafka       | topics: [{name: t, config: {cleanup.policy: compact}}], faults: [DELETION]          | of t, which is only compacted
-            kafka       | topics: [{name: t}], properties: {log.cleanup.policy: compact}, faults: [DELETION]  | of t, which is only compacted
             """)
     void whatKafkaWouldRejectIsRefused(String target, String rest, String message) {
         assertThatThrownBy(() -> require(target, rest)).hasMessageContaining(message);
@@ -46,22 +40,8 @@ class TopicRulesTest {
             kafka:4.4.0 | features: {metadata.version: 33}
             kafka:4.4.0 | features: {metadata.version: 34}, properties: {unstable.feature.versions.enable: true}
             kafka:4.1.1 | workload: {name: share}, features: {share.version: 1}
-            kafka       | topics: [{name: t, config: {cleanup.policy: 'compact,delete'}}], faults: [DELETION]
-            kafka       | topics: [{name: t}, {name: u, config: {cleanup.policy: compact}}], faults: [DELETION]
-            kafka       | topics: [{name: t, config: {cleanup.policy: compact}}], faults: [{at: 1s, config: {topic: t, set: {cleanup.policy: delete}}}, DELETION]
             """)
     void whatCanWorkIsAccepted(String target, String rest) {
         require(target, rest);
-    }
-
-    static List<String> library() {
-        return ScenarioLibrary.names();
-    }
-
-    @ParameterizedTest
-    @MethodSource("library")
-    void theLibraryIsAccepted(String name) {
-        ValidationTest.require(
-                ScenarioFile.parse(name, ScenarioLibrary.text(name).orElseThrow()));
     }
 }

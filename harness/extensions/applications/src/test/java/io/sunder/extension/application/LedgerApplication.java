@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Stores each record of the topic "in" in a file. The argument names a bug, or a feature of the JDK to use first. */
-final class LedgerApplication {
+public final class LedgerApplication {
     /** If this survived a kill, a late commit would not duplicate anything. */
     private static final Set<String> SEEN = new HashSet<>();
 

@@ -13,15 +13,15 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.slf4j.Logger;
 
 /** The scenario of {@link LedgerApplication}. */
-final class LedgerScenario {
-    static final String FILE = "ledger.yaml";
+public final class LedgerScenario {
+    public static final String FILE = "ledger.yaml";
 
     private LedgerScenario() {}
 
     /**
      * Writes the scenario, and simulates it. {@code more} is YAML that continues the workload, and then the scenario.
      */
-    static Ended simulate(Path folder, String mode, String more) throws IOException, InterruptedException {
+    public static Ended simulate(Path folder, String mode, String more) throws IOException, InterruptedException {
         write(folder, "command: " + command(mode), more);
         return SunderProcess.run(folder, Duration.ofMinutes(10), "run", FILE, "--runtime=simulation");
     }

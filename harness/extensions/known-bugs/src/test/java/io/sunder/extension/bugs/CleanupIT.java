@@ -1,7 +1,8 @@
-package io.sunder.extension.simulation;
+package io.sunder.extension.bugs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.extension.simulation.ReplayPass;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;

@@ -1,4 +1,4 @@
-package io.sunder.extension.simulation;
+package io.sunder.testkit.product;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -101,7 +101,7 @@ class ScenarioWriterTest {
         List<String> texts = new ArrayList<>(List.of("name: least", ALL_KINDS));
         ScenarioLibrary.names()
                 .forEach(name -> texts.add(ScenarioLibrary.text(name).orElseThrow()));
-        try (Stream<Path> files = Files.walk(Path.of("../cli/src/test/resources"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../extensions/applications/src/test/resources"))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".yaml")).toList()) {
                 texts.add(Files.readString(file));

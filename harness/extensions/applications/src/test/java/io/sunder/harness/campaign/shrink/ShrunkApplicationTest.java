@@ -1,0 +1,72 @@
+package io.sunder.harness.campaign.shrink;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the shrinking of a scenario with an application. */
+@Tag("ci")
+class ShrunkApplicationTest {
+    private static final String LOST = "lost-write";
+    private static final Duration PLENTY = Duration.ofDays(30);
+
+    @TempDir
+    private Path directory;
+
+    /** Returns a scenario with twenty faults, one per second. */
+    private static Scenario twenty() {
+        StringBuilder faults = new StringBuilder();
+        for (int i = 1; i <= 20; i++) {
+            faults.append("  - {id: f" + i + ", at: " + i + "s, pause: 1, for: 2s}\n");
+        }
+        return ScenarioFile.parse("twenty", """
+                name: twenty
+                topics:
+                  - {name: orders, partitions: 4, replication-factor: 3, config: {min.insync.replicas: 2}}
+                  - {name: other, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
+                time-limit: 40s
+                faults:
+                """ + faults);
+    }
+
+    private ShrinkResult shrink(FakeBroker broker, int times, Duration budget) throws InterruptedException {
+        return shrink(twenty(), broker, times, budget);
+    }
+
+    private ShrinkResult shrink(Scenario scenario, FakeBroker broker, int times, Duration budget)
+            throws InterruptedException {
+        return shrinker(directory, broker, times, budget).shrink(scenario, scenario);
+    }
+
+    private static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
+        TimeBudget time = new TimeBudget(budget, broker::nanos);
+        return new Shrinker(broker, Symptom.anyOf(List.of(LOST)), times, directory, time, new ShrinkListener() {});
+    }
+
+    @Test
+    void anApplicationKeepsItsTopicsAndSettings() throws InterruptedException {
+        Scenario original = ScenarioFile.parse("copy", """
+                name: copy
+                topics: [{name: in, partitions: 4}, {name: dead-letters}]
+                workload: {name: application, command: ./copy, reads: in, writes: out, guarantee: exactly-once}
+                faults: [{at: 3s, kill: instance(1), restart-after: 2s}]
+                """);
+        FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
+
+        Scenario smallest = shrink(original, broker, 3, PLENTY).smallest().orElseThrow();
+
+        assertEquals(Set.of("in-0", "out-0", "dead-letters-0"), Set.copyOf(smallest.partitions()));
+        assertEquals(original.workload().application(), smallest.workload().application());
+    }
+}

@@ -1,0 +1,54 @@
+package io.sunder.harness.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.cli.option.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code sunder merge} on the shards of a hunt. */
+class MergedHuntTest {
+    private static final String RUN = "runs/quickstart/20261202T054000.000Z";
+
+    @TempDir
+    Path folder;
+
+    private int sunder(String line) {
+        return Main.execute(Stream.of(line.split(" "))
+                .map(word -> word.replace("~", folder + "/"))
+                .toArray(String[]::new));
+    }
+
+    private void addResult(String name, String scenario, long seed, Status status) throws IOException {
+        if (status != Status.VALID) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve(name).resolve(RUN)).resolve("report.html"), "of " + seed);
+        }
+        new ResultFile(folder.resolve(name))
+                .add(Results.of(scenario, seed, status, Map.of())
+                        .withRunPath(status == Status.VALID ? "" : "/another/machine/" + RUN));
+    }
+
+    @Test
+    void aHuntIsCompleteOnlyIfAllItsShardsHaveEnded() throws IOException {
+        for (int number = 1; number <= 2; number++) {
+            sunder("hunt --runtime process --budget 0s --folder ~" + number + " --shard " + number + "/2");
+            addResult(Integer.toString(number), "hunt", number, Status.VALID);
+        }
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
+        assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all"));
+
+        // Simulates a shard that was killed.
+        Path shard = folder.resolve("2/shard.json");
+        Files.writeString(shard, Files.readString(shard).replace("\"ended\":true", "\"ended\":false"));
+        assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));
+    }
+}
