@@ -74,6 +74,18 @@
       <artifactId>picocli</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -87,21 +99,7 @@
       <dependencies>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-histories</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
           <artifactId>sunder-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

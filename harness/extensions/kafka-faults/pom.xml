@@ -34,6 +34,10 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -45,13 +49,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-histories</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
           <artifactId>sunder-core</artifactId>

@@ -36,6 +36,10 @@
       <artifactId>sunder-simulation</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>it.unimi.dsi</groupId>
+      <artifactId>fastutil-core</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -66,21 +70,7 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-core</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
           <artifactId>sunder-report</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-campaign</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.Target;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the warnings on the whole library. */
@@ -13,12 +11,6 @@ class LibraryWarningsTest {
     /** {@code P} and {@code Q} stand for two partitions. */
     private static String named(String text) {
         return text.replaceAll("\\bP\\b", "orders-0").replaceAll("\\bQ\\b", "orders-1");
-    }
-
-    private static List<String> warnings(String settings, String... faults) {
-        String schedule =
-                Stream.of(faults).map(fault -> "{at: 1s, " + fault + "}").collect(Collectors.joining(", "));
-        return warnings(ScenarioFile.parse("s.yaml", named("name: x\n" + settings + "\nfaults: [" + schedule + "]")));
     }
 
     private static List<String> warnings(Scenario scenario) {

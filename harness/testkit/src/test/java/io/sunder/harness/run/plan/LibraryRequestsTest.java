@@ -11,10 +11,6 @@ import org.junit.jupiter.api.Test;
 /** Compares what the whole library requests with what it gets. */
 class LibraryRequestsTest {
 
-    private static RunSettings settings(String yaml) {
-        return RunProvenanceTest.settings(yaml.replace("; ", "\n"));
-    }
-
     @Test
     void theLibraryGetsNoWarning() {
         assertThat(ScenarioLibrary.names()).allSatisfy(name -> {

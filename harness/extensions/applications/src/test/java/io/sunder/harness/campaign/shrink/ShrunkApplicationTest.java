@@ -24,26 +24,6 @@ class ShrunkApplicationTest {
     @TempDir
     private Path directory;
 
-    /** Returns a scenario with twenty faults, one per second. */
-    private static Scenario twenty() {
-        StringBuilder faults = new StringBuilder();
-        for (int i = 1; i <= 20; i++) {
-            faults.append("  - {id: f" + i + ", at: " + i + "s, pause: 1, for: 2s}\n");
-        }
-        return ScenarioFile.parse("twenty", """
-                name: twenty
-                topics:
-                  - {name: orders, partitions: 4, replication-factor: 3, config: {min.insync.replicas: 2}}
-                  - {name: other, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}
-                time-limit: 40s
-                faults:
-                """ + faults);
-    }
-
-    private ShrinkResult shrink(FakeBroker broker, int times, Duration budget) throws InterruptedException {
-        return shrink(twenty(), broker, times, budget);
-    }
-
     private ShrinkResult shrink(Scenario scenario, FakeBroker broker, int times, Duration budget)
             throws InterruptedException {
         return shrinker(directory, broker, times, budget).shrink(scenario, scenario);

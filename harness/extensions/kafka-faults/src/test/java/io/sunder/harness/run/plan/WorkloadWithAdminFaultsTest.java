@@ -28,11 +28,4 @@ class WorkloadWithAdminFaultsTest {
     private static Scenario of(String text) {
         return ScenarioFile.parse("s.yaml", "name: x\n" + text);
     }
-
-    private static Scenario scenario(String first, String workload, String... more) {
-        return ScenarioFile.parse(
-                "s.yaml",
-                "name: x\ntopics: [{name: orders, replication-factor: 2}]\n" + first + "\nworkload: " + workload + "\n"
-                        + String.join("\n", more));
-    }
 }

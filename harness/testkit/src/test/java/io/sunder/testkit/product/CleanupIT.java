@@ -1,4 +1,4 @@
-package io.sunder.extension.bugs;
+package io.sunder.testkit.product;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
