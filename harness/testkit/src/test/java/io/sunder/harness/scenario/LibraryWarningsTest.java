@@ -9,9 +9,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the warnings on the whole library. */
 class LibraryWarningsTest {
     /** {@code P} and {@code Q} stand for two partitions. */
-    private static String named(String text) {
-        return text.replaceAll("\\bP\\b", "orders-0").replaceAll("\\bQ\\b", "orders-1");
-    }
 
     private static List<String> warnings(Scenario scenario) {
         return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
