@@ -114,7 +114,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The test kit waits for this module, so a second CPU is free. -->
+          <!-- The extensions wait for this module, so a second CPU is free. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
