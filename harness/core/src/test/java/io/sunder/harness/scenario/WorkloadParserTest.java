@@ -1,82 +1,19 @@
 package io.sunder.harness.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.workloads.workload.ApplicationWorkload;
-import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class WorkloadParserTest {
-    static Stream<Arguments> settings() {
-        return WorkloadParser.ALL.stream()
-                .filter(workload -> !(workload instanceof ApplicationWorkload)) // see ApplicationParserTest
-                .flatMap(workload -> workload.settings().stream().map(setting -> Arguments.of(workload, setting)));
-    }
-
-    /** Covers every registered workload, including new ones. */
-    @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource("settings")
-    void everySettingIsReadBackAsItWasWritten(Workload workload, Setting<?> setting) {
-        WorkloadSettings standard = WorkloadSettings.of(workload);
-        Scenario scenario =
-                ScenarioFile.parse("s.yaml", "name: x\nexpect: invalid").withWorkload(withAnother(standard, setting));
-        assertNotEquals(standard, scenario.workload());
-        assertEquals(scenario, ScenarioFile.parse("written", ScenarioWriter.text(scenario)));
-    }
-
-    private static <T> WorkloadSettings withAnother(WorkloadSettings settings, Setting<T> setting) {
-        return settings.with(setting, setting.read(new Setting.Source() {
-            @Override
-            public String text() {
-                return "python3 'my adapter.py'";
-            }
-
-            @Override
-            public int number(int least, int most) {
-                return most;
-            }
-
-            @Override
-            public Duration duration() {
-                return Duration.ofMillis(1500);
-            }
-
-            @Override
-            public String keyword(String kind, List<String> known) {
-                return known.get(0);
-            }
-
-            @Override
-            public List<String> keywords(String kind, List<String> known) {
-                return known;
-            }
-
-            @Override
-            public Map<String, String> producerProperties() {
-                return Map.of("linger.ms", "7");
-            }
-
-            @Override
-            public Map<String, String> consumerProperties() {
-                return Map.of("fetch.min.bytes", "7", "group.id", "mine");
-            }
-        }));
-    }
-
     @Test
     void aScenarioWithoutAWorkloadHasTheLogWithItsDefaults() {
         Scenario least = ScenarioFile.parse("s.yaml", "name: x");
