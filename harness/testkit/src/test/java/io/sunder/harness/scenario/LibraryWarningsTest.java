@@ -8,12 +8,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the warnings on the whole library. */
 class LibraryWarningsTest {
-    /** {@code P} and {@code Q} stand for two partitions. */
-
-    private static List<String> warnings(Scenario scenario) {
-        return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
-    }
-
     @Test
     void theLibraryGetsNone() {
         assertThat(ScenarioLibrary.names())
