@@ -8,6 +8,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the warnings on the whole library. */
 class LibraryWarningsTest {
+    private static List<String> warnings(Scenario scenario) {
+        return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
+    }
+
     @Test
     void theLibraryGetsNone() {
         assertThat(ScenarioLibrary.names())
