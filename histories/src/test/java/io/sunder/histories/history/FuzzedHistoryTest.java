@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checking a randomly corrupted history gives either a verdict or an error that names the file. */
 class FuzzedHistoryTest {
-    private static final int TRIES = Integer.getInteger("sunder.fuzz.trials", 120);
+    private static final int TRIES = Integer.getInteger("sunder.fuzz.attempts", 120);
 
     @TempDir
     Path folder;
@@ -57,7 +57,7 @@ class FuzzedHistoryTest {
                 refused++;
             } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError e) {
                 Path kept = Files.write(Path.of("target", "fuzz-" + form + "-" + i), damaged);
-                fail("trial " + i + " of " + form + ", kept as " + kept, e);
+                fail("attempt " + i + " of " + form + ", kept as " + kept, e);
             }
         }
         assertTrue(refused > TRIES / 10 && read > TRIES / 50, refused + " refused, " + read + " read");

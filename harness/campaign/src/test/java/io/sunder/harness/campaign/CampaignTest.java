@@ -39,16 +39,16 @@ class CampaignTest {
 
     /** Runs a campaign in which seed 2 loses writes. */
     private CampaignReport run(Campaign campaign) throws InterruptedException {
-        RunExecutor executor = (trial, created) -> {
-            executed.add(trial);
-            Scenario scenario = trial.settings().scenario();
-            RunDirectory run = RunDirectory.create(trial.settings().store(), scenario.name(), Instant.now());
+        RunExecutor executor = (attempt, created) -> {
+            executed.add(attempt);
+            Scenario scenario = attempt.settings().scenario();
+            RunDirectory run = RunDirectory.create(attempt.settings().store(), scenario.name(), Instant.now());
             RunSummary result = scenario.seed() == 2
                     ? Results.invalid(scenario.name(), 2)
                     : Results.valid(scenario.name(), scenario.seed());
             return result.withRunPath(run.path().toString());
         };
-        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), (trial, result) -> {});
+        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, System::nanoTime), (attempt, result) -> {});
     }
 
     private Campaign campaign(String seeds, String... sources) {
@@ -73,7 +73,7 @@ class CampaignTest {
         executed.clear();
 
         assertThat(run(campaign("1..3", "quickstart")).results()).hasSize(3);
-        assertThat(executed).extracting(trial -> trial.key().seed()).containsExactly(3L);
+        assertThat(executed).extracting(attempt -> attempt.key().seed()).containsExactly(3L);
 
         CampaignReport fresh = run(campaign("2", "quickstart").fresh(true).compareWith(directory.resolve("results")));
         assertThat(executed).hasSize(2);
@@ -101,7 +101,7 @@ class CampaignTest {
         run(campaign("1..2", directory.toString(), "quickstart"));
 
         assertThat(executed)
-                .extracting(trial -> trial.key().toString())
+                .extracting(attempt -> attempt.key().toString())
                 .containsExactly(
                         "first seed 1",
                         "second seed 1",
@@ -156,7 +156,7 @@ class CampaignTest {
     void theNightlyExampleFitsItsBudgetWithAMinuteToSpareForEachRun() throws InterruptedException, IOException {
         run(campaign("1", nightly("SCENARIOS").split("\\s+", -1)));
         Duration oneSeed = executed.stream()
-                .map(trial -> trial.settings().scenario().limits().time().plusMinutes(1))
+                .map(attempt -> attempt.settings().scenario().limits().time().plusMinutes(1))
                 .reduce(Duration.ZERO, Duration::plus);
         Duration budget = Duration.parse("PT" + nightly("BUDGET"));
         assertThat(oneSeed.multipliedBy(Long.parseLong(nightly("SEEDS")))).isBetween(budget.dividedBy(2), budget);

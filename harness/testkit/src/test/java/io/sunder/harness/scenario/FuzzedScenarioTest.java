@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A randomly mutated scenario either survives a write and read unchanged, or is rejected with a position. */
 @Tag("ci")
 class FuzzedScenarioTest {
-    private static final int TRIALS = Integer.getInteger("sunder.fuzz.trials", 3_000);
+    private static final int ATTEMPTS = Integer.getInteger("sunder.fuzz.attempts", 3_000);
     private static final String[] TOKENS = {
         "-1",
         "0",
@@ -57,7 +57,7 @@ class FuzzedScenarioTest {
         SplittableRandom random = new SplittableRandom(18);
         List<String> names = ScenarioLibrary.names();
         int read = 0;
-        for (int i = 0; i < TRIALS; i++) {
+        for (int i = 0; i < ATTEMPTS; i++) {
             String text = ScenarioLibrary.text(names.get(random.nextInt(names.size())))
                     .orElseThrow();
             for (int more = random.nextInt(3); more >= 0; more--) {
@@ -65,7 +65,7 @@ class FuzzedScenarioTest {
             }
             read += isRead(text, "try " + i) ? 1 : 0;
         }
-        assertTrue(read > TRIALS / 20 && read < TRIALS * 19 / 20, read + " of " + TRIALS + " read");
+        assertTrue(read > ATTEMPTS / 20 && read < ATTEMPTS * 19 / 20, read + " of " + ATTEMPTS + " read");
     }
 
     private static boolean isRead(String text, String which) {

@@ -23,10 +23,10 @@ class HuntBenchIT {
     private Path folder;
 
     @Test
-    void reusesSavedTrialsAndCountsAMissAsTheMostExpensive() throws IOException, InterruptedException {
-        saveTrials("none", MISSED, 5, MISSED);
-        saveTrials("KIP-101", 90, MISSED, 30);
-        saveTrials("KIP-279", MISSED, MISSED, 40);
+    void reusesSavedRunsAndCountsAMissAsTheMostExpensive() throws IOException, InterruptedException {
+        saveRuns("none", MISSED, 5, MISSED);
+        saveRuns("KIP-101", 90, MISSED, 30);
+        saveRuns("KIP-279", MISSED, MISSED, 40);
 
         Ended ended = SunderProcess.run(
                 folder,
@@ -47,8 +47,8 @@ class HuntBenchIT {
     }
 
     @Test
-    void skipsATrialThatCannotChangeTheMedian() throws IOException, InterruptedException {
-        saveTrials("empty-epoch-kept", MISSED, MISSED);
+    void skipsARunThatCannotChangeTheMedian() throws IOException, InterruptedException {
+        saveRuns("empty-epoch-kept", MISSED, MISSED);
 
         Ended ended = SunderProcess.run(
                 folder,
@@ -63,7 +63,7 @@ class HuntBenchIT {
         assertThat(folder.resolve("empty-epoch-kept-seed3-jobs2-1200s")).doesNotExist();
     }
 
-    private void saveTrials(String defect, int... seconds) throws IOException {
+    private void saveRuns(String defect, int... seconds) throws IOException {
         for (int seed = 1; seed <= seconds.length; seed++) {
             boolean hit = seconds[seed - 1] != MISSED;
             Duration cpu = Duration.ofSeconds(hit ? seconds[seed - 1] : 1200);

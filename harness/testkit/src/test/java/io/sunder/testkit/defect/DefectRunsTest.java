@@ -29,10 +29,10 @@ class DefectRunsTest {
     @Test
     void runsEachDefectTwiceAndKeepsOnlyWrongRuns() throws InterruptedException {
         // This broker loses writes only with KIP-101.
-        RunExecutor executor = (trial, created) -> {
-            Scenario scenario = trial.settings().scenario();
+        RunExecutor executor = (attempt, created) -> {
+            Scenario scenario = attempt.settings().scenario();
             boolean lost = "KIP-101".equals(scenario.cluster().properties().get("sunder.defect"));
-            RunDirectory run = RunDirectory.create(trial.settings().store(), scenario.name(), Instant.EPOCH);
+            RunDirectory run = RunDirectory.create(attempt.settings().store(), scenario.name(), Instant.EPOCH);
             return Results.of("s", 1, lost ? Status.INVALID : Status.VALID, lost ? Map.of("lost-write", 1L) : Map.of())
                     .withRunPath(run.path().toString());
         };

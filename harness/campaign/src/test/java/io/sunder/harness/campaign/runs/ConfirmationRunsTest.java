@@ -28,7 +28,7 @@ class ConfirmationRunsTest {
     @TempDir
     private Path folder;
 
-    private PlannedRun trial() {
+    private PlannedRun attempt() {
         return PlannedRun.of(new RunSettings(
                 ScenarioFile.parse("hunt", "name: hunt\ntime-limit: 5s"),
                 "",
@@ -37,16 +37,16 @@ class ConfirmationRunsTest {
                 Duration.ofMinutes(1)));
     }
 
-    /** Returns trials with these results. The time is up when they are used up. */
+    /** Returns runs with these results. The time is up when they are used up. */
     private static ConfirmationRuns ending(RunSummary... results) {
         Deque<RunSummary> pending = new ArrayDeque<>(List.of(results));
         ParallelRunner runner =
-                new ParallelRunner(new OngoingRuns(), (trial, created) -> pending.remove(), System::nanoTime);
+                new ParallelRunner(new OngoingRuns(), (attempt, created) -> pending.remove(), System::nanoTime);
         return new ConfirmationRuns(runner, pending::isEmpty);
     }
 
     private String remark(List<String> omittedFaults, RunSummary... results) throws InterruptedException {
-        List<RunSummary> replays = ending(results).replay(trial(), LOSS);
+        List<RunSummary> replays = ending(results).replay(attempt(), LOSS);
         return ConfirmationRuns.describe(LOSS.rate(replays), replays, omittedFaults);
     }
 
@@ -64,10 +64,10 @@ class ConfirmationRunsTest {
 
     @Test
     void attemptsEndAtTheFirstHitOrAtTheLimit() throws InterruptedException {
-        assertThat(ending(MISS, HIT, HIT).untilShown(attempt -> trial(), 3, LOSS))
+        assertThat(ending(MISS, HIT, HIT).untilShown(attempt -> attempt(), 3, LOSS))
                 .map(LOSS::isShownBy)
                 .containsExactly(false, true);
-        assertThat(ending(MISS, ERROR, HIT).untilShown(attempt -> trial(), 2, LOSS))
+        assertThat(ending(MISS, ERROR, HIT).untilShown(attempt -> attempt(), 2, LOSS))
                 .map(LOSS::isShownBy)
                 .containsExactly(false, false);
     }

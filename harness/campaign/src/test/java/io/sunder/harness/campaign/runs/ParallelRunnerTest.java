@@ -51,17 +51,17 @@ class ParallelRunnerTest {
     @TempDir
     private Path directory;
 
-    private List<PlannedRun> trials(int count) {
+    private List<PlannedRun> attempts(int count) {
         return LongStream.rangeClosed(1, count)
                 .mapToObj(seed -> PlannedRun.of(new RunSettings(
                         SCENARIO.withSeed(seed), "", directory, new LinkEngine.Auto(), Duration.ofMinutes(1))))
                 .toList();
     }
 
-    /** Returns a runner whose trials take 10 s, create a run directory, and end with the status for their seed. */
+    /** Returns a runner whose runs take 10 s, create a run directory, and end with the status for their seed. */
     private ParallelRunner runner(LongFunction<Status> statusBySeed) {
-        RunExecutor executor = (trial, created) -> {
-            long seed = trial.key().seed();
+        RunExecutor executor = (attempt, created) -> {
+            long seed = attempt.key().seed();
             executed.add(seed);
             nanos.addAndGet(Duration.ofSeconds(10).toNanos());
             created.accept(RunDirectory.create(directory, "seed-" + seed, Instant.EPOCH));
@@ -73,18 +73,18 @@ class ParallelRunnerTest {
         return new ParallelRunner(runs, executor, nanos::get);
     }
 
-    private void collect(PlannedRun trial, RunSummary result) {
-        assertEquals(trial.key(), result.key());
+    private void collect(PlannedRun attempt, RunSummary result) {
+        assertEquals(attempt.key(), result.key());
         results.add(result);
     }
 
     private void resume(ParallelRunner runner, Duration budget) throws InterruptedException {
         TimeBudget time = new TimeBudget(budget, nanos::get);
-        runner.resume(trials(4), 1, new ResultFile(directory), time, (trial, result) -> result, this::collect);
+        runner.resume(attempts(4), 1, new ResultFile(directory), time, (attempt, result) -> result, this::collect);
     }
 
     @Test
-    void runsExactlyAsManyTrialsInParallelAsThereAreJobs() throws InterruptedException {
+    void runsExactlyAsManyRunsInParallelAsThereAreJobs() throws InterruptedException {
         Phaser threeAtOnce = new Phaser(3);
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
         ParallelRunner runner = runner(seed -> {
@@ -93,7 +93,7 @@ class ParallelRunnerTest {
             return Status.VALID;
         });
 
-        runner.runAll(trials(9), 3, this::collect);
+        runner.runAll(attempts(9), 3, this::collect);
 
         assertEquals(3, threads.size());
         assertEquals(9, results.stream().map(RunSummary::key).distinct().count());
@@ -101,7 +101,7 @@ class ParallelRunnerTest {
     }
 
     @Test
-    void anExceptionEndsOnlyItsOwnTrial() throws IOException {
+    void anExceptionEndsOnlyItsOwnRun() throws IOException {
         Path unreadable = Files.writeString(directory.resolve("history.jsonl"), "not a history\n{}\n");
         ParallelRunner runner = runner(seed -> switch ((int) seed) {
             case 1 -> Status.of(HistoryCheck.check(unreadable).outcome().json());
@@ -110,7 +110,7 @@ class ParallelRunnerTest {
             default -> Status.VALID;
         });
 
-        String printed = StandardError.of(() -> runner.runAll(trials(4), 1, this::collect));
+        String printed = StandardError.of(() -> runner.runAll(attempts(4), 1, this::collect));
 
         assertThat(printed)
                 .containsSubsequence("error in s seed 3", "a bug", "\tat ", "ParallelRunnerTest.java:", "its cause")
@@ -128,9 +128,9 @@ class ParallelRunnerTest {
     }
 
     @Test
-    void resumesWithTheMissingTrialsAndTheHarnessErrors() throws InterruptedException {
+    void resumesWithTheMissingRunsAndTheHarnessErrors() throws InterruptedException {
         resume(runner(seed -> seed == 2 ? Status.HARNESS_ERROR : Status.UNKNOWN), Duration.ofSeconds(25));
-        assertEquals(List.of(1L, 2L, 3L), executed, "the budget ends during the third trial");
+        assertEquals(List.of(1L, 2L, 3L), executed, "the budget ends during the third run");
 
         executed.clear();
         resume(runner(seed -> Status.VALID), TimeBudget.UNLIMITED);
@@ -144,7 +144,7 @@ class ParallelRunnerTest {
 
     @ParameterizedTest
     @EnumSource(Status.class)
-    void aStoppedTrialCountsOnlyIfItIsInvalid(Status partial) throws InterruptedException {
+    void aStoppedRunCountsOnlyIfItIsInvalid(Status partial) throws InterruptedException {
         resume(runner(seed -> seed == 1 ? Status.VALID : stopWith(partial)), TimeBudget.UNLIMITED);
 
         assertEquals(List.of(1L, 2L), executed);
@@ -161,7 +161,7 @@ class ParallelRunnerTest {
             throw new IllegalStateException("stopped");
         });
 
-        assertEquals("", StandardError.of(() -> runner.runAll(trials(1), 1, this::collect)));
+        assertEquals("", StandardError.of(() -> runner.runAll(attempts(1), 1, this::collect)));
         assertEquals(List.of(1L), executed);
     }
 
@@ -169,23 +169,23 @@ class ParallelRunnerTest {
     void aStoppedSampleNeverCounts() throws InterruptedException {
         ParallelRunner runner = runner(seed -> stopWith(Status.INVALID));
 
-        assertEquals(Optional.empty(), runner.sample(trials(1).get(0), runner.executor()));
-        assertEquals(Optional.empty(), runner.sample(trials(1).get(0), runner.executor()));
+        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0), runner.executor()));
+        assertEquals(Optional.empty(), runner.sample(attempts(1).get(0), runner.executor()));
         assertEquals(List.of(1L), executed);
         assertFalse(Files.exists(directory.resolve("seed-1")));
     }
 
     @Test
-    void aFailureOutsideATrialStopsAllRunsAndIsRethrown() {
+    void aFailureOutsideARunStopsAllRunsAndIsRethrown() {
         RunException diskFull = new RunException("the disk is full");
-        ResultListener failing = (trial, result) -> {
+        ResultListener failing = (attempt, result) -> {
             throw diskFull;
         };
 
         assertSame(
                 diskFull,
                 assertThrows(
-                        RunException.class, () -> runner(seed -> Status.VALID).runAll(trials(9), 2, failing)));
+                        RunException.class, () -> runner(seed -> Status.VALID).runAll(attempts(9), 2, failing)));
         assertTrue(runs.isStopped());
         assertTrue(executed.size() <= 2, executed::toString);
     }

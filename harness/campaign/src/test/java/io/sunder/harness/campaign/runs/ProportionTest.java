@@ -16,7 +16,7 @@ class ProportionTest {
     }
 
     @Test
-    void withoutTrialsTheIntervalIsUnbounded() {
+    void withoutRunsTheIntervalIsUnbounded() {
         assertEquals(new Proportion.Interval(0, 1), new Proportion(0, 0).interval());
         assertEquals("no conclusive run", new Proportion(0, 0).toString());
     }
@@ -32,10 +32,10 @@ class ProportionTest {
     }
 
     @Test
-    void theIntervalHoldsTheRateAndShrinksWithMoreTrials() {
+    void theIntervalHoldsTheRateAndShrinksWithMoreRuns() {
         double width = 1;
-        for (int trials = 4; trials <= 4096; trials *= 2) {
-            Proportion.Interval interval = new Proportion(trials / 4, trials).interval();
+        for (int attempts = 4; attempts <= 4096; attempts *= 2) {
+            Proportion.Interval interval = new Proportion(attempts / 4, attempts).interval();
             assertTrue(interval.low() < 0.25 && 0.25 < interval.high());
             assertTrue(interval.high() - interval.low() < width);
             width = interval.high() - interval.low();
@@ -43,7 +43,7 @@ class ProportionTest {
     }
 
     @Test
-    void moreHitsThanTrialsAreRefused() {
+    void moreHitsThanRunsAreRefused() {
         assertThrows(IllegalArgumentException.class, () -> new Proportion(3, 2));
     }
 }

@@ -33,7 +33,7 @@ class ReproductionTest {
     private Path store;
 
     private Reproduction replay(Reproduction reproduction, RunSummary... results) throws InterruptedException {
-        PlannedRun trial = PlannedRun.of(new RunSettings(
+        PlannedRun attempt = PlannedRun.of(new RunSettings(
                 ScenarioFile.parse("s", "name: s"), "", store, new LinkEngine.Auto(), Duration.ofMinutes(1)));
         AtomicLong nanos = new AtomicLong();
         for (RunSummary result : results) {
@@ -41,7 +41,7 @@ class ReproductionTest {
             RunExecutor executor =
                     (unused, created) -> result.withRunPath(run.path().toString());
             reproduction.replay(
-                    new ParallelRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), trial);
+                    new ParallelRunner(new OngoingRuns(), executor, () -> nanos.addAndGet(12_340_000_000L)), attempt);
         }
         return reproduction;
     }

@@ -17,15 +17,15 @@ class ShrinkCriterionTest {
         "5,5, 0,1, WORSE", "5,5, 4,4, UNDECIDED", "5,5, 5,5, GOOD", "5,5, 1,2, WORSE",
         "8,10, 8,8, GOOD", "8,10, 5,7, UNDECIDED", "8,10, 5,8, WORSE", "8,10, 7,10, WORSE",
     })
-    void decidesAsSoonAsNoFurtherTrialCouldChangeTheRating(
-            int hits, int trials, int shown, int completed, Rating rating) {
-        ShrinkCriterion criterion = ShrinkCriterion.of(new Proportion(hits, trials), trials);
+    void decidesAsSoonAsNoFurtherRunCouldChangeTheRating(
+            int hits, int attempts, int shown, int completed, Rating rating) {
+        ShrinkCriterion criterion = ShrinkCriterion.of(new Proportion(hits, attempts), attempts);
 
         assertEquals(rating, criterion.rate(new Proportion(shown, completed)));
     }
 
     @Test
-    void aRareAnomalyNeedsMoreTrialsThanAFrequentOne() {
+    void aRareAnomalyNeedsMoreRunsThanAFrequentOne() {
         assertEquals(5, ShrinkCriterion.of(new Proportion(5, 5), 5).maxRuns());
         assertEquals(20, ShrinkCriterion.of(new Proportion(1, 20), 5).maxRuns());
     }

@@ -84,7 +84,7 @@ class ShrinkDirectoryTest {
         assertEquals(2, store.resolve("s").toFile().list((parent, name) -> RunDirectory.isName(name)).length);
     }
 
-    /** The trials may have been downloaded, and the result's run is both read and changed. */
+    /** The runs may have been downloaded, and the result's run is both read and changed. */
     @Test
     void ignoresARunOutsideItsStore(@TempDir Path elsewhere) throws InterruptedException {
         assertEquals(Optional.empty(), shrinkWithRunsIn(elsewhere).run());

@@ -226,7 +226,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void resumesWithoutRepeatingTrials() throws InterruptedException, IOException {
+    void resumesWithoutRepeatingRuns() throws InterruptedException, IOException {
         FakeBroker uninterrupted = needing("f3", "f17", 1, 11);
         Path other = Files.createDirectory(directory.resolve("other"));
         ShrinkResult atOnce = shrinkIn(other, uninterrupted);
@@ -245,7 +245,7 @@ class ShrinkerTest {
         assertTrue(calls > 3, calls + " calls");
         assertEquals(atOnce.smallest(), last.smallest());
         assertEquals(atOnce.decisions(), last.decisions());
-        assertEquals(uninterrupted.runs(), broker.runs(), "trials were repeated");
+        assertEquals(uninterrupted.runs(), broker.runs(), "runs were repeated");
     }
 
     /** Otherwise all later candidates would be rejected permanently. */

@@ -101,13 +101,13 @@ class ReferenceCampaignTest {
     private CampaignReport run(Behaviour onBuild, Behaviour onReference) throws InterruptedException, IOException {
         AtomicLong nanos = new AtomicLong();
         executed.clear();
-        RunExecutor executor = (trial, created) -> {
-            Scenario run = trial.settings().scenario();
+        RunExecutor executor = (attempt, created) -> {
+            Scenario run = attempt.settings().scenario();
             executed.add(run);
             nanos.addAndGet(RUN_TIME.toNanos());
             boolean own =
                     !run.target().equals(RELEASE) || !run.cluster().properties().isEmpty();
-            return result(trial, (own ? onBuild : onReference).apply(run));
+            return result(attempt, (own ? onBuild : onReference).apply(run));
         };
         List<String> files = new ArrayList<>();
         for (String text : scenarios) {
@@ -116,14 +116,14 @@ class ReferenceCampaignTest {
         }
         Campaign campaign = new Campaign(files, Seeds.parse(seeds), directory.resolve(folder)).budget(budget);
         reference.ifPresent(target -> campaign.reference(new Reference(target, directory.resolve(cache))));
-        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (trial, result) -> {});
+        return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (attempt, result) -> {});
     }
 
-    private RunSummary result(PlannedRun trial, List<ViolationGroup> groups) {
+    private RunSummary result(PlannedRun attempt, List<ViolationGroup> groups) {
         Software client = new Software("kafka-clients", Optional.empty(), Optional.empty());
         Software trunk = new Software("kafka", Optional.of("4.5.0-SNAPSHOT"), Optional.empty());
         return new RunSummary(
-                trial.key(),
+                attempt.key(),
                 groups.isEmpty() ? withoutViolations : Status.INVALID,
                 Status.VALID,
                 groups.stream()
@@ -132,7 +132,7 @@ class ReferenceCampaignTest {
                 RunSummary.Liveness.OK,
                 groups.isEmpty() ? "" : "violated",
                 0,
-                RunDirectory.create(trial.settings().store(), trial.key().scenario(), Instant.now())
+                RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now())
                         .path()
                         .toString(),
                 List.of(),

@@ -71,7 +71,7 @@ class SimulatedHuntIT {
     private Path huntUntilShrunk() throws IOException, InterruptedException {
         HuntSettings settings = new HuntSettings(
                 "target-broker",
-                // Not a defect that stalls a producer: each trial would wait for its delivery timeout.
+                // Not a defect that stalls a producer: each run would wait for its delivery timeout.
                 List.of("RP-3003"),
                 Map.of(),
                 List.of(),

@@ -98,7 +98,7 @@ class SimulatedReplayTest {
         RunSummary result = Results.of("s", 7, status, status == Status.INVALID ? Map.of("lost-write", 1L) : Map.of())
                 .withRunPath(replay.toString());
         reproduction.replay(
-                new ParallelRunner(new OngoingRuns(), (trial, created) -> result, System::nanoTime),
+                new ParallelRunner(new OngoingRuns(), (attempt, created) -> result, System::nanoTime),
                 saved.plan(saved.exactScenario().orElseThrow(), store));
         return reproduction;
     }
