@@ -215,6 +215,7 @@ public final class Main implements Runnable {
         command.setExecutionExceptionHandler((error, line, parsed) -> main.report(error, line));
         command.setParameterExceptionHandler((error, arguments) -> usage(error));
         command.setExecutionStrategy(parsed -> {
+            rejectMissingCommand(parsed);
             rejectIgnoredArguments(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
@@ -228,6 +229,15 @@ public final class Main implements Runnable {
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
         usage.sectionMap(sections).commandListHeading("").footer(FOOTER.split("\n", -1));
         return command;
+    }
+
+    /** With {@code --help}, picocli ignores an unknown command and shows the general help. */
+    private static void rejectMissingCommand(ParseResult root) {
+        List<String> unknown = root.unmatched();
+        if (!unknown.isEmpty()
+                && BundledExtensions.whyMissing(Term.COMMAND, unknown.get(0)).isPresent()) {
+            throw new UnmatchedArgumentException(root.commandSpec().commandLine(), unknown);
+        }
     }
 
     /** Only the last command runs, so arguments of a command before its subcommand would be silently ignored. */
