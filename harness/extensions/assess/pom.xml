@@ -62,6 +62,12 @@
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>
+    <!-- A violation is reported with the known bug that it matches. -->
+    <dependency>
+      <groupId>io.sunder</groupId>
+      <artifactId>sunder-known-bugs</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -77,6 +77,13 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
+          <artifactId>sunder-campaign</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.sunder</groupId>
           <artifactId>sunder-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

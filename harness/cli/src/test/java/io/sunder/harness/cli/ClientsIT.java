@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("clients")
 public class ClientsIT {
     public static final Path EXAMPLES =
-            Path.of("../../docs/examples").toAbsolutePath().normalize();
+            Path.of(System.getProperty("sunder.home"), "docs/examples").toAbsolutePath().normalize();
 
     /** The scenario's own faults cause a retry only by chance, so this fault forces one. */
     private static final String LOST_ANSWER = """

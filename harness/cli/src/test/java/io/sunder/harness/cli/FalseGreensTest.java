@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Attempts to get the exit code 0 without the work having been done. The tests write the results themselves. */
 @Tag("ci")
 class FalseGreensTest {
-    private static final String HUNT = "hunt --target target-broker --budget 0s --folder ~h";
-
     @TempDir
     Path directory;
 
@@ -144,11 +142,11 @@ class FalseGreensTest {
     @Test
     void aLinkInsideADirectoryOfResultsCannotLeadToAnotherLink() throws IOException {
         write("victim", "mine");
-        Path inner = Files.createDirectories(directory.resolve("h/x"));
+        Path inner = Files.createDirectories(directory.resolve("c/x"));
         Files.createSymbolicLink(inner.resolve("index.html"), directory.resolve("victim"));
-        Files.createSymbolicLink(directory.resolve("h/coverage"), inner);
+        Files.createSymbolicLink(directory.resolve("c/coverage"), inner);
 
-        sunder(HUNT).expect(ExitCode.USAGE);
+        campaign("--target target-broker").expect(ExitCode.USAGE, "is a link that may lead out of");
         assertThat(directory.resolve("victim")).hasContent("mine");
     }
 

@@ -30,6 +30,8 @@ public record Invocation(int exitCode, String output) {
 
     public void expect(int code, String... parts) {
         assertThat(exitCode).as(output).isEqualTo(code);
+        // A missing extension has the exit code of any other usage error.
+        assertThat(output).doesNotContain("needs the extension");
         Stream.of(parts).forEach(part -> assertThat(output).contains(part));
     }
 }

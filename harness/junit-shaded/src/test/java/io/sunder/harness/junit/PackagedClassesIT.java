@@ -55,22 +55,4 @@ class PackagedClassesIT {
         run.awaitAcknowledged(150, LIMIT);
     }
 
-    /**
-     * The plug-in implements an interface of the broker's own Kafka. The run is valid only if records were read from
-     * the remote tier, hence the short segments.
-     */
-    @Test
-    @SunderTest(target = "kafka", settings = """
-            brokers: 1
-            properties: {remote.log.storage.system.enable: true}
-            topics:
-              - name: orders
-                partitions: 1
-                replication-factor: 1
-                config: {min.insync.replicas: 1, remote.storage.enable: true, segment.ms: 500, local.retention.ms: 300}
-            workload: {name: log, rate: 100}
-            """)
-    void startsTieredStorage(Run run) {
-        run.awaitAcknowledged(150, LIMIT);
-    }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Injects each fault that has a method of its own. */
+/** Injects each fault of the core that has a method of its own. */
 @Tag("integration")
 @ResourceLock("Kafka clients of this JVM")
 class TypedFaultsIT {
@@ -64,14 +64,15 @@ class TypedFaultsIT {
                 () -> nemesis.elect(partition.inSyncFollower(), partition),
                 () -> nemesis.isolate(partition.follower()),
                 () -> nemesis.pause(partition.follower().and(Nodes.controller())),
-                () -> nemesis.stop(Nodes.anyBroker()),
-                () -> nemesis.loseUnflushed(partition.follower()),
-                () -> nemesis.corruptLog(partition.follower(), partition),
-                () -> nemesis.wipe(partition.follower()));
+                () -> nemesis.stop(Nodes.anyBroker()));
 
+        assertEachHasAnEffect(faults, cluster, nemesis, run);
+    }
+
+    static void assertEachHasAnEffect(List<Supplier<ActiveFault>> faults, Cluster cluster, Nemesis nemesis, Run run) {
         for (Supplier<ActiveFault> fault : faults) {
             run.awaitAcknowledged(20);
-            cluster.awaitIsrSize(partition, 3);
+            cluster.awaitIsrSize(run.partition(), 3);
             fault.get().awaitEffect().heal();
         }
 

@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,6 +85,15 @@ class TestSettingsTest {
                 of(OneBroker.class, THIRD, Map.of("sunder.seed", "42"))
                         .scenario()
                         .seed());
+    }
+
+    @SunderTest(runtime = NodeRuntime.SIMULATION)
+    private static final class InSimulation {}
+
+    @Test
+    void aSimulatedTestNamesTheExtensionThatItNeeds() {
+        assertThatThrownBy(() -> runtime(InSimulation.class, Map.of()))
+                .hasMessageContaining("needs the extension simulation");
     }
 
     @SunderTest(runtime = NodeRuntime.DOCKER)

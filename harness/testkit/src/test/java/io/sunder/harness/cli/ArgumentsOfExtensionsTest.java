@@ -1,5 +1,6 @@
 package io.sunder.harness.cli;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,22 +23,6 @@ class ArgumentsOfExtensionsTest {
     @TempDir
     private Path folder;
 
-    private record Ended(int exitCode, String output) {}
-
-    private static Ended sunder(String... arguments) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = System.out;
-        PrintStream err = System.err;
-        try (PrintStream captured = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {
-            System.setOut(captured);
-            System.setErr(captured);
-            return new Ended(Main.execute(arguments), bytes.toString(StandardCharsets.UTF_8));
-        } finally {
-            System.setOut(out);
-            System.setErr(err);
-        }
-    }
-
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             run --runtime simulation --log-level warn | expected debug or trace
@@ -48,21 +33,16 @@ class ArgumentsOfExtensionsTest {
             run app.yaml --crash-points           | did you mean 'sunder crash-points'?
             """)
     void rejectsInvalidArgumentsWithOneLine(String arguments, String expected) {
-        Ended ended = sunder(arguments.split(" "));
+        Invocation invocation = Invocation.of(folder, arguments);
 
-        assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains(expected), ended.output());
-        assertFalse(ended.output().contains("\tat "), ended.output());
+        invocation.expect(ExitCode.USAGE, expected);
+        assertFalse(invocation.output().contains("\tat "), invocation.output());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "hunt --folder ~store",
-    })
-    void everyCommandRefusesAnEngineThatDoesNotFitTheRuntime(String command) {
-        Invocation.of(folder, command + " --runtime process --toxiproxy container")
+    @Test
+    void aHuntRefusesAnEngineThatDoesNotFitTheRuntime() {
+        Invocation.of(folder, "hunt --folder ~store --runtime process --toxiproxy container")
                 .expect(ExitCode.USAGE, "--toxiproxy container: requires nodes in containers");
-
         assertFalse(Files.exists(folder.resolve("store")));
     }
 }

@@ -1,5 +1,10 @@
 package io.sunder.harness.campaign.baseline;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -105,5 +110,35 @@ class BaselineFileTest {
                 .isTrue();
         assertThat(Fact.values())
                 .noneMatch(fact -> entry.describes(new Signature(AnomalyKind.LOST_WRITE, Set.of(fact))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# ours\nfindings:",
+                "# ours\nfindings: []",
+                "# ours\nfindings:\n- {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a}",
+                "findings:\n    - {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a} # ours"
+            })
+    void anEntryIsAppendedAndCommentsStay(String old, @TempDir Path directory) throws IOException {
+        BaselineEntry entry = entry(Optional.empty());
+        String text = BaselineFile.withEntries(Files.writeString(directory.resolve("a.yaml"), old), List.of(entry));
+
+        assertThat(text).contains("# ours");
+        assertThat(BaselineFile.parse("a", text)).contains(entry).containsAll(BaselineFile.parse("a", old));
+    }
+
+    /** Returns an entry whose texts need quoting. */
+    static BaselineEntry entry(Optional<String> bug) {
+        return new BaselineEntry(
+                "OURS-1: \"#2\"",
+                "two\nlines",
+                Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
+                Set.of(AnomalyKind.G1A),
+                Set.of(Fact.AFTER_CRASH),
+                Optional.empty(),
+                Optional.of("hunt"),
+                bug,
+                Optional.of("in,out"));
     }
 }

@@ -26,10 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SavedRunTest {
-    private static final String SCHEDULE = ScenarioWriter.text(
-                    ScenarioFile.parse("s", "name: s\nfaults: [{id: f1, at: 1s, kill: 2, restart-after: 2s}]"))
-            + "run: {runtime: process}\n";
-
     @TempDir
     private Path store;
 
@@ -38,21 +34,10 @@ class SavedRunTest {
 
     @BeforeEach
     void makeTwoRuns() throws IOException {
-        first = run("20261202T000001.000Z");
-        second = run("20261202T000002.000Z");
+        first = SavedRuns.create(store, "20261202T000001.000Z");
+        second = SavedRuns.create(store, "20261202T000002.000Z");
         link("latest", Path.of("s/20261202T000001.000Z"));
         link("s/latest", Path.of("20261202T000001.000Z"));
-    }
-
-    private Path run(String name) throws IOException {
-        Path folder = Files.createDirectories(store.resolve("s").resolve(name));
-        Files.writeString(folder.resolve("schedule.yaml"), SCHEDULE);
-        Path history = folder.resolve("history.jsonl.zst");
-        try (OutputStream out = io.sunder.histories.history.Compression.of(history)
-                .compress(new BufferedOutputStream(Files.newOutputStream(history)))) {
-            Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), out);
-        }
-        return folder.toRealPath();
     }
 
     private void link(String name, Path target) throws IOException {

@@ -1,5 +1,7 @@
 package io.sunder.harness.campaign.shrink;
 
+import io.sunder.harness.run.plan.Runtimes;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,5 +100,20 @@ class ShrinkDirectoryTest {
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(alwaysLoses, Symptom.of(AnomalyKind.LOST_WRITE), 3, path, budget, new ShrinkListener() {})
                 .shrink(scenario, scenario);
+    }
+
+    @Test
+    void theCommandHasOnlyNonDefaultOptions() {
+        assertEquals(
+                "sunder run s.yaml",
+                ShrinkReport.command(
+                        Path.of("s.yaml"),
+                        Map.of("runtime", Runtimes.byDefault().name(), "toxiproxy", "auto", "ready-timeout", "60s")));
+        String runtime = Runtimes.isDefault(Runtimes.named("docker")) ? "" : " --runtime docker";
+        assertEquals(
+                "sunder run s.yaml" + runtime + " --toxiproxy container --image kafka=my/kafka:7",
+                ShrinkReport.command(
+                        Path.of("s.yaml"),
+                        Map.of("runtime", "docker", "toxiproxy", "container", "kafka", "my/kafka:7")));
     }
 }

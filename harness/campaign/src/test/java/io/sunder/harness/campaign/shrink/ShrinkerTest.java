@@ -76,7 +76,7 @@ class ShrinkerTest {
         return shrinker(directory, broker, times, budget).shrink(scenario, scenario);
     }
 
-    private static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
+    static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
         TimeBudget time = new TimeBudget(budget, broker::nanos);
         return new Shrinker(broker, Symptom.anyOf(List.of(LOST)), times, directory, time, new ShrinkListener() {});
     }

@@ -25,14 +25,6 @@ class HuntFalseGreensTest {
     @TempDir
     Path directory;
 
-    @BeforeEach
-    void writeInputs() throws IOException {
-        write("a.yaml", "name: a\n");
-        write("own.yaml", "name: own\nports: {kafka: client}\ncommand: [sh, '${here}/start.sh', '${here}/out.log']\n");
-        write("start.sh", "exec sleep 60\n");
-        write("adapter.py", "print(1)\n");
-    }
-
     private void write(String name, String text) throws IOException {
         Files.writeString(directory.resolve(name), text);
     }

@@ -16,32 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code sunder merge} on the shards of a hunt. */
 class MergedHuntTest {
-    private static final String RUN = "runs/quickstart/20261202T054000.000Z";
-
     @TempDir
     Path folder;
 
     private int sunder(String line) {
-        return Main.execute(Stream.of(line.split(" "))
-                .map(word -> word.replace("~", folder + "/"))
-                .toArray(String[]::new));
-    }
-
-    private void addResult(String name, String scenario, long seed, Status status) throws IOException {
-        if (status != Status.VALID) {
-            Files.writeString(
-                    Files.createDirectories(folder.resolve(name).resolve(RUN)).resolve("report.html"), "of " + seed);
-        }
-        new ResultFile(folder.resolve(name))
-                .add(Results.of(scenario, seed, status, Map.of())
-                        .withRunPath(status == Status.VALID ? "" : "/another/machine/" + RUN));
+        return Invocation.of(folder, line).exitCode();
     }
 
     @Test
     void aHuntIsCompleteOnlyIfAllItsShardsHaveEnded() throws IOException {
         for (int number = 1; number <= 2; number++) {
             sunder("hunt --runtime process --budget 0s --folder ~" + number + " --shard " + number + "/2");
-            addResult(Integer.toString(number), "hunt", number, Status.VALID);
+            new ResultFile(folder.resolve(Integer.toString(number))).add(Results.valid("hunt", number));
         }
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 --folder ~all"));
         assertEquals(ExitCode.VALID, sunder("merge ~1 ~2 --folder ~all"));

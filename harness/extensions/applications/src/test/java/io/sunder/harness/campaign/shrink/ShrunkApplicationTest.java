@@ -19,20 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class ShrunkApplicationTest {
     private static final String LOST = "lost-write";
-    private static final Duration PLENTY = Duration.ofDays(30);
+
 
     @TempDir
     private Path directory;
-
-    private ShrinkResult shrink(Scenario scenario, FakeBroker broker, int times, Duration budget)
-            throws InterruptedException {
-        return shrinker(directory, broker, times, budget).shrink(scenario, scenario);
-    }
-
-    private static Shrinker shrinker(Path directory, FakeBroker broker, int times, Duration budget) {
-        TimeBudget time = new TimeBudget(budget, broker::nanos);
-        return new Shrinker(broker, Symptom.anyOf(List.of(LOST)), times, directory, time, new ShrinkListener() {});
-    }
 
     @Test
     void anApplicationKeepsItsTopicsAndSettings() throws InterruptedException {
@@ -44,7 +34,7 @@ class ShrunkApplicationTest {
                 """);
         FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
 
-        Scenario smallest = shrink(original, broker, 3, PLENTY).smallest().orElseThrow();
+        Scenario smallest = ShrinkerTest.shrinker(directory, broker, 3, Duration.ofDays(30)).shrink(original, original).smallest().orElseThrow();
 
         assertEquals(Set.of("in-0", "out-0", "dead-letters-0"), Set.copyOf(smallest.partitions()));
         assertEquals(original.workload().application(), smallest.workload().application());

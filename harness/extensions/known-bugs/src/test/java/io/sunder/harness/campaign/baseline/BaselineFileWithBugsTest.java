@@ -22,40 +22,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests baseline files that refer to Kafka's known bugs. */
 class BaselineFileWithBugsTest {
-    private static final BaselineEntry ENTRY = new BaselineEntry(
-            "OURS-1: \"#2\"",
-            "two\nlines",
-            Map.of("kafka", List.of(new VersionRange("3.9"), new VersionRange("4.1.."))),
-            Set.of(AnomalyKind.G1A),
-            Set.of(Fact.AFTER_CRASH),
-            Optional.empty(),
-            Optional.of("hunt"),
-            Optional.of("KAFKA-20734"),
-            Optional.of("in,out"));
+    private static final BaselineEntry ENTRY = BaselineFileTest.entry(Optional.of("KAFKA-20734"));
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            versions: {kafka: 4.5.0}, anomalies: [duplicate], bug: KAFKA-15592             | KAFKA-15591
-            """)
-    void anInvalidEntryIsRefusedWithItsPosition(String keys, String problem) {
-        assertThatThrownBy(() -> BaselineFile.parse("known.yaml", "findings:\n  - {ticket: A-1, " + keys + "}"))
+    @Test
+    void anUnknownBugIsRefusedWithItsPosition() {
+        String text = "findings:\n  - {ticket: A-1, versions: {kafka: 4.5.0}, anomalies: duplicate, bug: KAFKA-15592}";
+
+        assertThatThrownBy(() -> BaselineFile.parse("known.yaml", text))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContainingAll("known.yaml:2:", problem);
+                .hasMessageContainingAll("known.yaml:2:", "KAFKA-15591");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "# ours\nfindings:",
-                "# ours\nfindings: []",
-                "# ours\ninclude: kafka",
-                "# ours\nfindings:\n- {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a}",
-                "findings:\n    - {ticket: A-1, versions: {kafka: any}, anomalies: G1a, scenario: a} # ours"
-            })
-    void anEntryIsAppendedAndCommentsStay(String old) throws IOException {
+    @Test
+    void anEntryWithABugIsAppendedAfterAnInclude() throws IOException {
+        String old = "# ours\ninclude: kafka";
         String text = BaselineFile.withEntries(Files.writeString(directory.resolve("a.yaml"), old), List.of(ENTRY));
 
         assertThat(text).contains("# ours");

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign.runs;
 
+import static io.sunder.harness.campaign.runs.SavedRuns.SCHEDULE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -22,10 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a saved run changes between real and simulated nodes. */
 class SavedSimulationTest {
-    private static final String SCHEDULE = ScenarioWriter.text(
-                    ScenarioFile.parse("s", "name: s\nfaults: [{id: f1, at: 1s, kill: 2, restart-after: 2s}]"))
-            + "run: {runtime: process}\n";
-
     @TempDir
     private Path store;
 
@@ -34,26 +31,8 @@ class SavedSimulationTest {
 
     @BeforeEach
     void makeTwoRuns() throws IOException {
-        first = run("20261202T000001.000Z");
-        second = run("20261202T000002.000Z");
-        link("latest", Path.of("s/20261202T000001.000Z"));
-        link("s/latest", Path.of("20261202T000001.000Z"));
-    }
-
-    private Path run(String name) throws IOException {
-        Path folder = Files.createDirectories(store.resolve("s").resolve(name));
-        Files.writeString(folder.resolve("schedule.yaml"), SCHEDULE);
-        Path history = folder.resolve("history.jsonl.zst");
-        try (OutputStream out = io.sunder.histories.history.Compression.of(history)
-                .compress(new BufferedOutputStream(Files.newOutputStream(history)))) {
-            Files.copy(Path.of("../../../histories/examples/lost-write.jsonl"), out);
-        }
-        return folder.toRealPath();
-    }
-
-    private void link(String name, Path target) throws IOException {
-        Files.deleteIfExists(store.resolve(name));
-        Files.createSymbolicLink(store.resolve(name), target);
+        first = SavedRuns.create(store, "20261202T000001.000Z");
+        second = SavedRuns.create(store, "20261202T000002.000Z");
     }
 
     @Test
@@ -66,7 +45,7 @@ class SavedSimulationTest {
                 """));
         Files.writeString(first.resolve("scenario.yaml"), scenario);
         Files.writeString(first.resolve("schedule.yaml"), scenario + "run: {runtime: simulation}\n");
-        SavedRun simulated = SavedRun.open("latest", store);
+        SavedRun simulated = SavedRun.open(first.toString(), store);
         SavedRun real = simulated.on(Runtimes.named("process"));
 
         assertEquals(List.of(), simulated.omittedFaults());

@@ -1,8 +1,5 @@
 package io.sunder.harness.cli.setup;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.sunder.harness.cli.Invocation;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
@@ -10,15 +7,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import static io.sunder.harness.cli.setup.ListCommandTest.listed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+/** Lists the scenarios of all bundled extensions. */
 @ResourceLock(Resources.SYSTEM_OUT)
-class ListCommandTest {
-    @Test
-    void aVersionEndsNoSentence() {
-        assertEquals(
-                "Kafka 4.3.1 becomes 4.4.0.", ListCommand.firstSentence("Kafka 4.3.1 becomes 4.4.0. Then it goes on."));
-        assertEquals("One alone.", ListCommand.firstSentence("One alone.\n"));
-    }
+class ListedLibraryTest {
 
     @Test
     void aScenarioThatShowsABugIsNotSaidToBeValid() {
@@ -29,25 +24,11 @@ class ListCommandTest {
     }
 
     @Test
-    void noDescriptionIsOnlyATicket() {
-        assertEquals("KAFKA-1. It fails.", ListCommand.firstSentence("KAFKA-1. It fails. Then it goes on."));
-    }
-
-    @Test
     void aFewScenariosOfEveryGroupAreListedUnlessAllAreRequested() {
         assertThat(listed("list scenarios")).containsExactlyInAnyOrderElementsOf(ListCommand.FIRST_SCENARIOS);
         assertThat(ScenarioLibrary.groups().values())
                 .allSatisfy(group -> assertThat(group).containsAnyElementsOf(ListCommand.FIRST_SCENARIOS));
         assertThat(Invocation.of(Path.of(""), "list scenarios").output()).contains("'sunder list scenarios --all'");
         assertEquals(ScenarioLibrary.names(), listed("list scenarios --all"));
-    }
-
-    private static List<String> listed(String command) {
-        return Invocation.of(Path.of(""), command)
-                .output()
-                .lines()
-                .filter(line -> line.startsWith("  "))
-                .map(line -> line.strip().split(" ", 2)[0])
-                .toList();
     }
 }

@@ -1,5 +1,6 @@
-package io.sunder.harness.cli;
+package io.sunder.testkit.product;
 
+import io.sunder.harness.cli.SunderProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cli.option.ExitCode;

@@ -1,0 +1,59 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.cli.option.ExitCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import static io.sunder.harness.cli.DamagedFiles.MERGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A damaged state file of a hunt results in an error that names it: never a crash, a hang or a pass. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
+class DamagedHuntTest {
+    private static final String HUNT = "hunt --target target-broker --budget 0s --folder ~w";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunt.json", "coverage.exec"})
+    void aFileOfTheWrongShapeIsNamed(String name) throws IOException {
+        Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
+        DamagedFiles.expectWrongShapesAreNamed(directory, name, MERGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":[]}}
+            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":[null]}}
+            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":null}}
+            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":-9,"findings":{}}
+            ''
+            """)
+    void aStateWithImpossibleContentIsNamed(String content) throws IOException {
+        Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
+        Files.writeString(directory.resolve("w/hunt.json"), content);
+        DamagedFiles.expectError(directory, MERGE, "hunt.json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "hunt.json", "shard.json", "settings.tsv", "results.jsonl", "coverage.exec"})
+    void aNamedPipeIsNotOpened(String name) throws IOException, InterruptedException {
+        Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
+        DamagedFiles.expectPipeIsNotOpened(directory, name, HUNT);
+    }
+}
