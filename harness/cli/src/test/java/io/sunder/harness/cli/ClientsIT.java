@@ -44,8 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("clients")
 public class ClientsIT {
-    public static final Path EXAMPLES =
-            Path.of(System.getProperty("sunder.home"), "docs/examples").toAbsolutePath().normalize();
+    public static final Path EXAMPLES = Path.of(System.getProperty("sunder.home"), "docs/examples")
+            .toAbsolutePath()
+            .normalize();
 
     /** The scenario's own faults cause a retry only by chance, so this fault forces one. */
     private static final String LOST_ANSWER = """

@@ -1,23 +1,13 @@
 package io.sunder.harness.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Damages the files that a command has written with {@code --folder ~w}, and expects an error that names them. */
 final class DamagedFiles {
@@ -36,7 +26,8 @@ final class DamagedFiles {
             throws IOException, InterruptedException {
         Path file = directory.resolve("w").resolve(name);
         Files.deleteIfExists(file);
-        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                .isZero();
         expectError(directory, command, name + " is not a regular file");
     }
 

@@ -1,7 +1,6 @@
 package io.sunder.harness.cli;
 
 import static io.sunder.harness.cli.DamagedFiles.MERGE;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
@@ -9,16 +8,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged state file results in an error that names it: never a crash, a hang or a pass. */
@@ -60,5 +55,4 @@ class DamagedStateTest {
         }
         DamagedFiles.expectError(directory, "explain dump ~r --partition t-0", "t-0.json.gz is damaged");
     }
-
 }

@@ -54,5 +54,4 @@ class PackagedClassesIT {
     void startsAnOlderKafka(Run run) {
         run.awaitAcknowledged(150, LIMIT);
     }
-
 }

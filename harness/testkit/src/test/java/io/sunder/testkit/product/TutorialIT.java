@@ -1,8 +1,8 @@
 package io.sunder.testkit.product;
 
-import io.sunder.harness.cli.SunderProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.report.HtmlTemplates;
 import java.io.IOException;

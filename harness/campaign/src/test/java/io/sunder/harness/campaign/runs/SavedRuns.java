@@ -1,29 +1,13 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.runner.RunResult;
-import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Compression;
-import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalySelector;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Writes the files that {@link SavedRun} opens. */
 final class SavedRuns {
@@ -38,8 +22,8 @@ final class SavedRuns {
         Path folder = Files.createDirectories(store.resolve("s").resolve(name));
         Files.writeString(folder.resolve("schedule.yaml"), SCHEDULE);
         Path history = folder.resolve("history.jsonl.zst");
-        try (OutputStream out = Compression.of(history)
-                .compress(new BufferedOutputStream(Files.newOutputStream(history)))) {
+        try (OutputStream out =
+                Compression.of(history).compress(new BufferedOutputStream(Files.newOutputStream(history)))) {
             Files.copy(Path.of(System.getProperty("sunder.home"), "histories/examples/lost-write.jsonl"), out);
         }
         return folder.toRealPath();

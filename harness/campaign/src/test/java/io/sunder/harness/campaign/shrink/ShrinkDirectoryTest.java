@@ -1,7 +1,5 @@
 package io.sunder.harness.campaign.shrink;
 
-import io.sunder.harness.run.plan.Runtimes;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,7 @@ import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,24 +1,17 @@
 package io.sunder.harness.cli;
 
+import static io.sunder.harness.cli.DamagedFiles.MERGE;
+
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static io.sunder.harness.cli.DamagedFiles.MERGE;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A damaged state file of a hunt results in an error that names it: never a crash, a hang or a pass. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

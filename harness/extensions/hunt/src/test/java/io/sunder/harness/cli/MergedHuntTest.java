@@ -4,13 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,15 +1,15 @@
 package io.sunder.harness.cli.setup;
 
-import io.sunder.harness.cli.Invocation;
-import io.sunder.harness.scenario.ScenarioLibrary;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 import static io.sunder.harness.cli.setup.ListCommandTest.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.harness.cli.Invocation;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Lists the scenarios of all bundled extensions. */
 @ResourceLock(Resources.SYSTEM_OUT)

@@ -2,13 +2,10 @@ package io.sunder.harness.campaign.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.campaign.runs.Symptom;
-import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class ShrunkApplicationTest {
     private static final String LOST = "lost-write";
-
 
     @TempDir
     private Path directory;
@@ -34,7 +30,10 @@ class ShrunkApplicationTest {
                 """);
         FakeBroker broker = new FakeBroker(1, scenario -> scenario.faults().isEmpty() ? Map.of() : Map.of(LOST, 1.0));
 
-        Scenario smallest = ShrinkerTest.shrinker(directory, broker, 3, Duration.ofDays(30)).shrink(original, original).smallest().orElseThrow();
+        Scenario smallest = ShrinkerTest.shrinker(directory, broker, 3, Duration.ofDays(30))
+                .shrink(original, original)
+                .smallest()
+                .orElseThrow();
 
         assertEquals(Set.of("in-0", "out-0", "dead-letters-0"), Set.copyOf(smallest.partitions()));
         assertEquals(original.workload().application(), smallest.workload().application());

@@ -2,7 +2,6 @@ package io.sunder.harness.campaign.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.harness.run.plan.Runtimes;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
