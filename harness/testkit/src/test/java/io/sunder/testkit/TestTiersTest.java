@@ -96,10 +96,11 @@ class TestTiersTest {
         return sources;
     }
 
-    /** No module depends on it, so a build with {@code -pl} would leave its tests out. */
-    @Test
-    void theJUnitModuleUsesOnlyTagsThatRunInAllModules() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT.resolve("harness/junit-shaded/src/test/java"))) {
+    /** No module depends on these, so a build with {@code -pl} would leave their tests out. */
+    @ParameterizedTest
+    @CsvSource({"harness/junit-shaded", "harness/distribution"})
+    void aLeafModuleUsesOnlyTagsThatRunInAllModules(String module) throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
             List<Path> sources =
                     files.filter(file -> file.toString().endsWith(".java")).toList();
             assertThat(problems(sources)).isEmpty();

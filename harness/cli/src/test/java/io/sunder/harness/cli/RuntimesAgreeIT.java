@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs {@code common-faults} on each runtime and link engine: all faults must have a witness, and the verdict must be
- * valid. {@link ControlRunsIT} covers local processes with the embedded engine.
+ * valid. {@code ControlRunsIT} covers local processes with the embedded engine.
  */
 @Tag("docker")
 @Isolated("beside another cluster on two processors, faults come too late to show an effect")
