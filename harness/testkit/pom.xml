@@ -82,6 +82,14 @@
       <artifactId>asm-commons</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
     </dependency>
@@ -128,13 +136,6 @@
         </dependency>
         <dependency>
           <groupId>io.sunder</groupId>
-          <artifactId>sunder-report</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
           <artifactId>sunder-campaign</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
@@ -150,13 +151,6 @@
         <dependency>
           <groupId>io.sunder</groupId>
           <artifactId>sunder-simulation</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-applications</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
