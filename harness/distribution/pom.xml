@@ -95,6 +95,10 @@
                 <goals>
                   <goal>testCompile</goal>
                 </goals>
+                <configuration>
+                  <!-- It would look for this module's own classes, and warn that there are none. -->
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -163,6 +167,18 @@
             <goals>
               <goal>clean</goal>
             </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>sunder/**</include>
+                    <include>*.tar.gz*</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -161,20 +161,6 @@
           <artifactId>testcontainers-junit-jupiter</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- Adds nothing to the class path. Tests simulate with the distribution's jars, so they must be built first. -->
-        <dependency>
-          <groupId>io.sunder</groupId>
-          <artifactId>sunder-distribution</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
       </dependencies>
     </profile>
     <profile>
@@ -190,6 +176,31 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The first tier has no test in this module, so there it is shaded without waiting for the distribution's tests. -->
+    <profile>
+      <id>later-tiers</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Adds nothing to the class path. Tests simulate with the distribution's jars, so they must be built first. -->
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-distribution</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 
