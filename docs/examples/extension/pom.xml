@@ -31,6 +31,13 @@
       <artifactId>sunder-junit</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Needed for simulations, unless your tests have a Kafka client, which includes it. -->
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>1.5.7-28</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Needed for nodes in containers, which are the default on systems other than Linux. -->
     <dependency>
       <groupId>org.testcontainers</groupId>

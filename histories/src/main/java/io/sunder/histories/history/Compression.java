@@ -61,6 +61,11 @@ public enum Compression {
         };
     }
 
+    /** Returns whether zstd is on the class path. Without it, files are written with gzip, and zstd cannot be read. */
+    public static boolean hasZstd() {
+        return HAS_ZSTD;
+    }
+
     /**
      * Returns a decompressing stream if the input starts with known magic bytes, otherwise the input itself.
      *

@@ -7,6 +7,7 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.SimulationEntry;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.history.Compression;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -45,8 +46,12 @@ final class InstalledSunder {
         }
     }
 
-    /** Returns the installation, or throws {@link ExtensionConfigurationException} if there is none. */
+    /** Returns the installation, or throws {@link ExtensionConfigurationException} if it cannot be used. */
     static synchronized InstalledSunder get() {
+        if (!Compression.hasZstd()) {
+            throw new ExtensionConfigurationException("a simulation writes its files with zstd, which is not on the"
+                    + " class path; add org.apache.kafka:kafka-clients or com.github.luben:zstd-jni to your tests");
+        }
         if (shared == null) {
             shared = new InstalledSunder(
                     Path.of(System.getProperty("sunder.home", "")).toAbsolutePath());
