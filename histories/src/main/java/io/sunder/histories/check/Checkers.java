@@ -41,6 +41,7 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.finding.UsedSettings;
 import io.sunder.histories.check.impact.LatencyLimits;
+import io.sunder.histories.check.impact.OfferedLoad;
 import io.sunder.histories.check.impact.PartitionImpacts;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
@@ -133,6 +134,7 @@ final class Checkers {
             entry("missing evidence", UnknownReasons::check, Guarantee.values()),
             entry("nodes and metadata", ClusterHealth::check, REPLICATION, AVAILABILITY),
             entry("the latency of sends", LatencyLimits::check, AVAILABILITY),
+            entry("the offered load", OfferedLoad::check, AVAILABILITY),
             entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING));
 
     /** The key of the transactions' result, which follows the names of all partitions. */

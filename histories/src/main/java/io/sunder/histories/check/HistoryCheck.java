@@ -5,6 +5,7 @@ import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.impact.ImpactTable;
+import io.sunder.histories.check.impact.OfferedLoad;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -18,6 +19,7 @@ import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.Finding;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
 import java.nio.file.Path;
@@ -157,7 +159,9 @@ public final class HistoryCheck {
         }
         List<FaultImpact> impacts = ImpactTable.of(history, result.partitions());
         List<String> warnings = warnings(history);
-        ImpactTable.shortfall(history, impacts).ifPresent(warnings::add);
+        if (table.unknown().stream().noneMatch(reason -> reason.kind() == UnknownReason.Kind.RATE_NOT_OFFERED)) {
+            OfferedLoad.warning(history, impacts).ifPresent(warnings::add);
+        }
         return new Verdict(
                 table.outcome(),
                 table.guarantees().with(result.settings()),

@@ -311,8 +311,12 @@ public record HistoryHeader(
      *
      * @param rate the sends per second
      * @param openLoop false if the producers wait at a limit of sends in flight
+     * @param written whether the scenario or an option states the rate, as opposed to a default
      */
-    public record Load(@StrictJson.Minimum(1) long rate, boolean openLoop) {}
+    public record Load(
+            @StrictJson.Minimum(1) long rate,
+            boolean openLoop,
+            @StrictJson.OmittedIfEmpty boolean written) {}
 
     /**
      * The requirements for a valid verdict. They are part of the header, so that checking the file alone gives the same

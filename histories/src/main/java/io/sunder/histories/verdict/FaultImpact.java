@@ -35,9 +35,6 @@ public record FaultImpact(
         Optional<Downtime> writeOutage,
         Optional<Downtime> readOutage,
         Optional<IsrRecovery> isr) {
-    /** The share of the requested rate below which it counts as not offered. A short period may miss a few sends. */
-    private static final double MIN_OFFERED_SHARE = 0.9;
-
     /** The caveat for the figures of a simulation. */
     public static final String SIMULATED = "simulated figures omit CPU and disk time";
 
@@ -73,12 +70,6 @@ public record FaultImpact(
     /** Returns the longer of the two outages. */
     public Optional<Downtime> longestOutage() {
         return Stream.concat(writeOutage.stream(), readOutage.stream()).max(Comparator.comparingLong(Downtime::ms));
-    }
-
-    /** Returns whether clearly fewer sends were offered than a rate, in at least a second. */
-    public boolean fallsShortOf(long rate) {
-        double seconds = measuredMs / 1e3;
-        return seconds >= 1 && offeredPerSecond * seconds + 1 < MIN_OFFERED_SHARE * (double) rate * seconds;
     }
 
     /** Returns the figures that matter, as in {@code sends p50 13 ms, p99 30 ms; no writes for 2.3 s; 12 failed}. */

@@ -8,6 +8,7 @@ import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
@@ -174,5 +175,67 @@ class FaultImpactTest {
         Verdict verdict = check("load={'rate':%d,'open-loop':%b}".formatted(rate, openLoop));
 
         assertThat(verdict.toPrettyJson().contains("only 1 of the requested")).isEqualTo(reported);
+    }
+
+    private List<UnknownReason.Kind> unknownAtWrittenRate(int rate) throws Exception {
+        return check("load={'rate':%d,'open-loop':true,'written':true}".formatted(rate)).unknown().stream()
+                .map(UnknownReason::kind)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, true, true, VALID",
+        "2, true, true, VALID",
+        "3, true, true, UNKNOWN",
+        "500, true, false, VALID",
+        "500, false, true, VALID"
+    })
+    void anOpenLoopMustOfferHalfOfAWrittenRate(int rate, boolean openLoop, boolean written, Verdict.Outcome outcome)
+            throws Exception {
+        sends(0, 20, 10);
+
+        Verdict verdict = check("load={'rate':%d,'open-loop':%b,'written':%b}".formatted(rate, openLoop, written));
+
+        assertThat(verdict.outcome()).isEqualTo(outcome);
+    }
+
+    /** Adds 20 s in which a blocked producer invokes a send only when the previous one has been acknowledged. */
+    private void blockedDuring(String fault, int latencySeconds, String atStart, String atEnd) {
+        sends(0, 100, 10);
+        text.append("@100s\nnemesis: %s\nnemesis: %s witness seen\n".formatted(fault, fault.split(" begin", 2)[0]));
+        text.append(atStart);
+        for (int second = 100; second < 120; second += latencySeconds) {
+            sends(second, second + 1, 1000 * latencySeconds - 200);
+        }
+        end(120, fault.split(" begin", 2)[0]);
+        text.append(atEnd);
+        sends(120, 200, 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, true", "5, true", "20, false"})
+    void oneOutageExplainsAShortfallButASlowLinkDoesNot(int latencySeconds, boolean unknown) throws Exception {
+        blockedDuring("delay f1 begin 1", latencySeconds, "", "");
+
+        assertThat(unknownAtWrittenRate(1))
+                .isEqualTo(unknown ? List.of(UnknownReason.Kind.RATE_NOT_OFFERED) : List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "delay f1 begin 1                 | a -1 epoch=0 isr=1    | false",
+                "delay f1 begin 1                 | a 1 epoch=0 isr=1     | false",
+                "delay f1 begin 1                 | a 1 epoch=0 isr=1,2   | true",
+                "pause f1 begin 1 effects pause=1 | a 1 epoch=0 isr=1,2,3 | false",
+                "pause f1 begin 3 effects pause=3 | a 1 epoch=0 isr=1,2   | true"
+            })
+    void aPartitionThatCannotBeWrittenExplainsAShortfall(String fault, String state, boolean unknown) throws Exception {
+        blockedDuring(fault, 5, "observer: " + state + "\n", "observer: a 1 epoch=1 isr=1,2,3\n");
+
+        assertThat(unknownAtWrittenRate(1).contains(UnknownReason.Kind.RATE_NOT_OFFERED))
+                .isEqualTo(unknown);
     }
 }

@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
  * A workload and the values of its settings. Create instances with {@link #of} and {@link #with}.
  *
  * @param kind the workload
- * @param values the values that differ from their defaults, each of its setting's type
+ * @param values the values that differ from their defaults, each of its setting's type, and any
+ *     {@linkplain #hasWrittenRate written rate}
  */
 public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     /** About 100 MB, or two minutes of 3,000 sends per second. Later sends are not dropped: they become late. */
@@ -73,7 +74,9 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
     private <T> WorkloadSettings replacing(Setting<T> setting, T value) {
         Map<Setting<?>, Object> changed = new HashMap<>(values);
         changed.put(setting, value);
-        changed.remove(setting, defaultOf(setting));
+        if (!setting.equals(Workload.RATE)) {
+            changed.remove(setting, defaultOf(setting));
+        }
         return new WorkloadSettings(kind, changed);
     }
 
@@ -96,6 +99,11 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
         int size = get(Workload.RECORD_SIZE);
         int maxSize = get(Workload.MAX_RECORD_SIZE);
         return new Payloads(size, maxSize == 0 ? size : maxSize, get(Workload.RANDOM_PERCENT));
+    }
+
+    /** Returns whether the rate was set, even if to its default. A run must offer such a rate to be valid. */
+    public boolean hasWrittenRate() {
+        return values.containsKey(Workload.RATE);
     }
 
     /** Returns whether sends are due on a schedule, however many earlier ones are still in flight. */

@@ -214,6 +214,9 @@ public final class WorkloadParser {
         settings.entries()
                 .forEach((key, value) ->
                         entries.put(key, value instanceof Duration duration ? DurationText.format(duration) : value));
+        if (!settings.hasWrittenRate()) {
+            entries.remove(Workload.RATE.key());
+        }
         return entries;
     }
 }

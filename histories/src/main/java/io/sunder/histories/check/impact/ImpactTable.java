@@ -7,14 +7,11 @@ import io.sunder.histories.check.index.FaultPeriods;
 import io.sunder.histories.check.index.FaultPeriods.Period;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
-import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,22 +44,6 @@ public final class ImpactTable {
                         history.faultPeriods().all().size())
                 .mapToObj(table::row)
                 .toList();
-    }
-
-    /** Returns a warning if an open loop could not offer its rate. A closed loop is expected to slow down. */
-    public static Optional<String> shortfall(HistoryIndex history, List<FaultImpact> rows) {
-        return history.expectations()
-                .load()
-                .filter(HistoryHeader.Load::openLoop)
-                .flatMap(load -> rows.stream()
-                        .filter(row -> row.fallsShortOf(load.rate()))
-                        .min(Comparator.comparingDouble(FaultImpact::offeredPerSecond))
-                        .map(row -> String.format(
-                                Locale.ROOT,
-                                "only %,.0f of the requested %,d sends per second were offered %s; the producers were blocked, or the machine is too slow",
-                                row.offeredPerSecond(),
-                                load.rate(),
-                                row.faults().isEmpty() ? "without faults" : "during " + row.label())));
     }
 
     private FaultImpact row(int position) {

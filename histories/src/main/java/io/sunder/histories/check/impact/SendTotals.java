@@ -6,6 +6,8 @@ import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.index.SendSlots.Slot;
 import io.sunder.histories.check.index.SendWindows;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.HdrHistogram.IntCountsHistogram;
 /** The sends of the slots in one part of a run. */
 final class SendTotals {
     private final IntCountsHistogram latencies = SendSlots.newHistogram();
+    private final List<Interval> measured = new ArrayList<>();
     private long nanos;
     private long offered;
     private long acknowledged;
@@ -26,6 +29,9 @@ final class SendTotals {
 
     /** A part of a run: the active time of a fault's period or its recovery, or the time without faults. */
     record Part(int period, boolean recovery) {}
+
+    /** A time from {@code fromNanos} until just before {@code toNanos}, both since the start of the history. */
+    record Interval(long fromNanos, long toNanos) {}
 
     /**
      * Returns the totals of each part. The rates and latencies omit the start of the clients, the end of the run, and
@@ -53,6 +59,7 @@ final class SendTotals {
                 part.suspended = true;
             } else if (measured) {
                 part.slots++;
+                part.measured.add(new Interval(fromNanos, toNanos));
                 part.due += slot.due();
                 part.unacknowledged += slot.unacknowledged();
                 part.nanos += toNanos - fromNanos;
@@ -66,6 +73,27 @@ final class SendTotals {
 
     long millis() {
         return TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    /** Returns the measured time that is outside all of some intervals, which may overlap. */
+    long nanosOutside(List<Interval> excluded) {
+        List<Interval> sorted = excluded.stream()
+                .sorted(Comparator.comparingLong(Interval::fromNanos))
+                .toList();
+        long outside = nanos;
+        for (Interval slot : measured) {
+            long counted = slot.fromNanos;
+            for (Interval one : sorted) {
+                long end = Math.min(slot.toNanos, one.toNanos);
+                outside -= Math.max(0, end - Math.max(counted, one.fromNanos));
+                counted = Math.max(counted, end);
+            }
+        }
+        return outside;
+    }
+
+    long offered() {
+        return offered;
     }
 
     double offeredPerSecond() {

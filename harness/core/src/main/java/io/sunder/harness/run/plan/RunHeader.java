@@ -107,7 +107,7 @@ public final class RunHeader {
         boolean onlySends = workload.application().isEmpty() && workload.get(TxnWorkload.OFFSET_COMMITTERS) == 0;
         return Optional.of(workload.get(Workload.RATE))
                 .filter(rate -> rate > 0 && onlySends)
-                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop()));
+                .map(rate -> new HistoryHeader.Load(rate, workload.isOpenLoop(), workload.hasWrittenRate()));
     }
 
     public static boolean isIdempotent(Scenario scenario) {

@@ -1,0 +1,155 @@
+package io.sunder.histories.check.impact;
+
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.check.finding.RunEvidence;
+import io.sunder.histories.check.impact.SendTotals.Interval;
+import io.sunder.histories.check.impact.SendTotals.Part;
+import io.sunder.histories.check.index.FaultPeriods;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.EventIndex;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.ObservedState;
+import io.sunder.histories.check.timeline.Phase;
+import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.HistoryHeader.Load;
+import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.UnknownReason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Compares the sends that an open loop has offered with its rate, during each fault and in the time without faults. The
+ * rate of a closed loop is only an upper limit.
+ */
+public final class OfferedLoad {
+    /** Below this share of any rate, the verdict has a warning. */
+    private static final double WARNING_SHARE = 0.9;
+
+    /** Below this share of a written rate, the run has not tested the requested load. */
+    private static final double REQUIRED_SHARE = 0.5;
+
+    /** A rate is a number of sends per second, so a shorter time does not show it. */
+    private static final double MIN_SECONDS = 1;
+
+    private OfferedLoad() {}
+
+    /** Returns a warning about the row with the fewest offered sends, if they clearly fall short of the rate. */
+    public static Optional<String> warning(HistoryIndex history, List<FaultImpact> rows) {
+        return openLoop(history)
+                .flatMap(load -> rows.stream()
+                        .filter(row -> fallsShort(
+                                row.offeredPerSecond() * seconds(row),
+                                WARNING_SHARE * (double) load.rate(),
+                                seconds(row)))
+                        .min(Comparator.comparingDouble(FaultImpact::offeredPerSecond))
+                        .map(row -> describe(row, load) + "; the producers were blocked, or the machine is too slow"));
+    }
+
+    /** Makes the verdict unknown if a written rate was not offered, not counting the time of outages. */
+    public static void check(RunEvidence run, Report report) {
+        HistoryIndex history = run.history();
+        Optional<Load> load = openLoop(history).filter(Load::written);
+        if (load.isEmpty()) {
+            return;
+        }
+        double required = REQUIRED_SHARE * (double) load.get().rate();
+        List<FaultImpact> rows = ImpactTable.of(history, run.partitions().partitions());
+        Map<Part, SendTotals> parts = SendTotals.byPart(history);
+        for (int i = 0; i < rows.size(); i++) {
+            FaultImpact row = rows.get(i);
+            SendTotals sends = parts.getOrDefault(new Part(FaultPeriods.WITHOUT_FAULTS + i, false), new SendTotals());
+            if (fallsShort((double) sends.offered(), required, seconds(row))
+                    && fallsShort((double) sends.offered(), required, sends.nanosOutside(outages(run, rows)) / 1e9)) {
+                report.add(new UnknownReason(
+                        UnknownReason.Kind.RATE_NOT_OFFERED,
+                        "vacuous: " + describe(row, load.get()) + ", and no outage explains that"));
+                return;
+            }
+        }
+    }
+
+    private static Optional<Load> openLoop(HistoryIndex history) {
+        return history.expectations().load().filter(Load::openLoop);
+    }
+
+    private static double seconds(FaultImpact row) {
+        return row.measuredMs() / 1e3;
+    }
+
+    /** One send may fall just outside the measured time. */
+    private static boolean fallsShort(double offered, double perSecond, double seconds) {
+        return seconds >= MIN_SECONDS && offered + 1 < perSecond * seconds;
+    }
+
+    private static String describe(FaultImpact row, Load load) {
+        return String.format(
+                Locale.ROOT,
+                "only %,.0f of the requested %,d sends per second were offered %s",
+                row.offeredPerSecond(),
+                load.rate(),
+                row.faults().isEmpty() ? "without faults" : "during " + row.label());
+    }
+
+    /**
+     * Returns the times in which a producer may have been blocked at any rate. Of the gaps between acknowledgements,
+     * only the longest of each row counts, because a slow link has nothing but gaps.
+     */
+    private static List<Interval> outages(RunEvidence run, List<FaultImpact> rows) {
+        HistoryIndex history = run.history();
+        List<Interval> outages = new ArrayList<>();
+        outages.add(new Interval(0, history.sendSlots().startNanos()));
+        rows.stream()
+                .flatMap(row -> row.writeOutage().stream())
+                .forEach(longest -> outages.add(new Interval(
+                        TimeUnit.MILLISECONDS.toNanos(longest.fromMs()),
+                        TimeUnit.MILLISECONDS.toNanos(longest.fromMs() + longest.ms()))));
+        // Sunder closes its clients while it recreates a topic.
+        history.faults().all().stream()
+                .filter(fault -> fault.effects().any(Effect.TOPIC_DELETION))
+                .forEach(fault -> outages.add(activeTime(fault)));
+        run.partitions().partitions().stream()
+                .filter(partition -> partition.availability().isPresent())
+                .forEach(partition -> addUnwritable(history, partition.name(), outages));
+        return outages;
+    }
+
+    /** Adds the times in which a partition had no leader, too few replicas in sync, or a leader that was not running. */
+    private static void addUnwritable(HistoryIndex history, String partition, List<Interval> outages) {
+        Contract contract = history.contract(partition);
+        int minIsr = contract.acks() == Contract.Acks.ALL ? contract.effectiveMinIsr() : 0;
+        long deletion = history.faults().topicDeletionEvent(partition);
+        long endNanos = deletion == EventIndex.NEVER
+                ? FaultPeriods.NEVER
+                : history.times().time(deletion);
+        List<Phase> phases = history.cluster().partition(partition).phases();
+        for (int i = 0; i < phases.size(); i++) {
+            ObservedState state = phases.get(i).state();
+            long fromNanos = phases.get(i).observedNanos();
+            long toNanos =
+                    Math.min(endNanos, i + 1 < phases.size() ? phases.get(i + 1).observedNanos() : FaultPeriods.NEVER);
+            if (!state.hasLeader() || (!state.isr().isEmpty() && state.isr().size() < minIsr)) {
+                outages.add(new Interval(fromNanos, toNanos));
+                continue;
+            }
+            for (RecordedFault fault : history.faults().all()) {
+                if (fault.tookEffect()
+                        && fault.activeBetween(fromNanos, toNanos)
+                        && fault.effects().on(state.leader(), Effect.CRASH, Effect.SHUTDOWN, Effect.PAUSE)) {
+                    Interval active = activeTime(fault);
+                    outages.add(
+                            new Interval(Math.max(fromNanos, active.fromNanos()), Math.min(toNanos, active.toNanos())));
+                }
+            }
+        }
+    }
+
+    private static Interval activeTime(RecordedFault fault) {
+        return new Interval(fault.beginTime(), fault.endTime().orElse(FaultPeriods.NEVER));
+    }
+}
