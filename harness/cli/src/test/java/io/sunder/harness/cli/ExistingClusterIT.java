@@ -135,6 +135,7 @@ class ExistingClusterIT {
                 Duration.ofMinutes(4),
                 "run",
                 "s.yaml",
+                "--trust",
                 "--verbose",
                 "--adapt",
                 "--producers=1",

@@ -80,7 +80,7 @@ class FalseGreensIT {
     void aHealWithoutEffectIsRetriedAndMakesTheRunUnknown() throws Exception {
         scenario("unhealed", "3s", "{at: 1s, for: 1s, run: touch on, witness: test -e on, heal: echo >>heals}");
 
-        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml", "--verbose");
+        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml", "--trust", "--verbose");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
         assertThat(ended.output().replaceAll("\\s+", " ")).contains("it is still active", "undo 'touch on' manually");
@@ -91,7 +91,7 @@ class FalseGreensIT {
     @Test
     void aHealNeedsNoTemporaryDirectory() throws Exception {
         scenario("no-tmp", "3s", "{at: 1s, for: 1s, run: mv tmp gone && touch on, witness: test -e on, heal: rm on}");
-        List<String> command = new ArrayList<>(SunderProcess.command(List.of("run", "a.yaml")));
+        List<String> command = new ArrayList<>(SunderProcess.command(List.of("run", "a.yaml", "--trust")));
         command.add(1, "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
 
         Process sunder = new ProcessBuilder(command)
@@ -119,7 +119,7 @@ class FalseGreensIT {
                 "{at: 1s, for: 1s, witness: test -e on, heal: rm on,"
                         + " run: 'touch on; for i in $(seq 600); do test -e replaced || sleep 0.2; done'}");
 
-        try (SunderProcess sunder = SunderProcess.start(directory, "run", "a.yaml")) {
+        try (SunderProcess sunder = SunderProcess.start(directory, "run", "a.yaml", "--trust")) {
             await().atMost(LIMIT).until(() -> Files.exists(directory.resolve("on")));
             admin.deleteTopics(List.of("reused")).all().get();
             admin.createTopics(List.of(new NewTopic("reused", 1, (short) 1)))
@@ -144,7 +144,7 @@ class FalseGreensIT {
                 request);
         Files.writeString(directory.resolve("client.sh"), "exec " + client);
 
-        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml", "--client", "sh client.sh");
+        Ended ended = SunderProcess.run(directory, LIMIT, "run", "a.yaml", "--trust", "--client", "sh client.sh");
 
         assertThat(ended.exitCode()).as(ended.output()).isIn(ExitCode.UNKNOWN, ExitCode.INVALID);
         assertThat(ended.output()).contains("no progress after recovery");

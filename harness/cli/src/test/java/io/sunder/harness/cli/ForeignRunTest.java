@@ -104,10 +104,30 @@ class ForeignRunTest {
         assertThat(folder.resolve("edited")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run ~copy/a.yaml --store ~store",
+                "up ~copy/a.yaml --store ~store -- true",
+                "campaign ~copy --folder ~campaign"
+            })
+    void aScenarioThatWasCopiedOutOfItsRunNeedsTheFlagToo(String command) throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("copy")).resolve("a.yaml"), schedule);
+        everyCommandListsTheProgramsAndRunsNothing(command);
+    }
+
     @Test
-    void theUsersOwnFilesAndOptionsNeedNoFlag() throws IOException {
-        Files.writeString(folder.resolve("scenario.yaml"), schedule);
-        assertEquals(ExitCode.VALID, sunder("run ~scenario.yaml --print"), output);
+    void theFlagIsRememberedUntilTheFileChanges() throws IOException {
+        Files.writeString(folder.resolve("mine.yaml"), schedule);
+        assertEquals(ExitCode.VALID, sunder("run ~mine.yaml --print --trust"), output);
+        assertEquals(ExitCode.VALID, sunder("run ~mine.yaml --print"), output);
+
+        Files.writeString(folder.resolve("mine.yaml"), schedule.replace("/ran", "/edited"));
+        assertEquals(ExitCode.USAGE, sunder("run ~mine.yaml --print"), output);
+    }
+
+    @Test
+    void theUsersOwnOptionsNeedNoFlag() {
         assertEquals(
                 ExitCode.VALID, sunder("run ~run/scenario.yaml --print --client ./a --property a.class=b.C"), output);
     }

@@ -43,7 +43,7 @@ class SecretsAndTrustIT {
                 workload: {rate: 50, producer: {basic.auth.user.info: 'me:CANARY'}}
                 faults: [{at: 1s, for: 1s, run: touch on, witness: API_TOKEN=CANARY test -e on, heal: rm on}]
                 """);
-        SunderProcess.Ended ended = sunder("run", "s.yaml", "--property", "SASL_PASSWORD=CANARY");
+        SunderProcess.Ended ended = sunder("run", "s.yaml", "--trust", "--property", "SASL_PASSWORD=CANARY");
         assertThat(ended.output()).contains("API_TOKEN=[hidden]").doesNotContain("CANARY");
         try (Stream<Path> files = Files.walk(folder.resolve("store"))) {
             assertThat(files.filter(Files::isRegularFile).filter(SecretsAndTrustIT::hasCanary))
@@ -67,7 +67,7 @@ class SecretsAndTrustIT {
                 workload: {rate: 50}
                 faults: [{at: 1s, for: 1s, run: touch on ran, witness: test -e on, heal: rm on}]
                 """);
-        sunder("run", "s.yaml");
+        sunder("run", "s.yaml", "--trust");
         Path run = folder.resolve("store/latest").toRealPath();
         Files.delete(folder.resolve("ran"));
         sunder("replay", run.toString());

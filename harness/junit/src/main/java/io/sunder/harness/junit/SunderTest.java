@@ -60,6 +60,12 @@ public @interface SunderTest {
     String scenario() default "";
 
     /**
+     * Allows the commands, programs, images and servers of the {@link #scenario} file, like {@code --trust}. Library
+     * scenarios and {@link #settings} do not need it.
+     */
+    boolean trust() default false;
+
+    /**
      * Scenario YAML for all that the other attributes lack, such as {@code workload}. It excludes {@link #scenario}.
      */
     String settings() default "";

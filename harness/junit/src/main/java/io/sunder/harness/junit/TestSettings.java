@@ -1,9 +1,12 @@
 package io.sunder.harness.junit;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -55,6 +58,7 @@ final class TestSettings {
         }
         String source = annotation.scenario().isEmpty() ? "settings of " + test : annotation.scenario();
         Scenario read = ScenarioFile.parse(source, text, cluster -> withBrokers(cluster, annotation.brokers()));
+        requireConsent(annotation, test, text, read);
         String target = parameter
                 .apply("sunder.target")
                 .orElse(annotation.target().isEmpty() ? read.target() : annotation.target());
@@ -86,6 +90,17 @@ final class TestSettings {
                             + " runs in containers on this machine; add org.testcontainers:testcontainers 2 to the test dependencies");
         }
         return settings;
+    }
+
+    /** A file may have been copied from a download, whereas the annotation is the test's own code. */
+    private static void requireConsent(SunderTest annotation, String test, String text, Scenario read) {
+        List<Privilege> privileges =
+                annotation.scenario().isEmpty() || annotation.trust() ? List.of() : Privileges.of(read);
+        if (TrustPolicy.strict().needsConsent(annotation.scenario(), text, privileges)) {
+            throw new ExtensionConfigurationException("@SunderTest of " + test + ": with your rights, "
+                    + annotation.scenario() + " would use:\n" + Privilege.describe(privileges)
+                    + "\nIf you trust all of these, add trust = true to the annotation");
+        }
     }
 
     /** The default topic of a scenario may be one of the user's. It keeps its name only if faults may refer to it. */

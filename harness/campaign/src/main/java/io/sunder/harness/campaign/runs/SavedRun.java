@@ -72,7 +72,7 @@ public record SavedRun(
         RunDirectory run = find(name, store);
         String text = ScenarioFile.text(run.schedule());
         RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
-        trust.require(run.schedule(), text, ScheduleFile.privileges(recorded));
+        trust.require(run.schedule().toString(), text, ScheduleFile.privileges(recorded));
         Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()).replaysExactly()
                 ? Optional.of(requestedScenario(run, trust))
                 : Optional.empty();
@@ -82,7 +82,7 @@ public record SavedRun(
     private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust) {
         String text = ScenarioFile.text(run.scenario());
         Scenario scenario = ScenarioFile.parse(run.scenario().toString(), text);
-        trust.require(run.scenario(), text, Privileges.of(scenario));
+        trust.require(run.scenario().toString(), text, Privileges.of(scenario));
         return scenario;
     }
 

@@ -11,7 +11,6 @@ import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.Privileges;
-import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -117,7 +116,7 @@ public final class ScenarioOverrides {
      * Parses a scenario with the cluster options applied, since its faults are validated against the cluster.
      *
      * @param source the scenario's file, or its name
-     * @throws ScenarioException if it is invalid, or comes from results that are not trusted
+     * @throws ScenarioException if it is invalid, or lacks the user's consent
      */
     public Scenario parse(String source, String text) {
         AtomicReference<ClusterSettings> written = new AtomicReference<>();
@@ -125,13 +124,8 @@ public final class ScenarioOverrides {
             written.set(settings);
             return cluster(settings);
         });
-        if (TrustPolicy.isResult(Path.of(source))) {
-            trust.policy()
-                    .require(
-                            Path.of(source),
-                            text,
-                            Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
-        }
+        trust.policy()
+                .require(source, text, Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
         return scenario;
     }
 
@@ -249,8 +243,10 @@ public final class ScenarioOverrides {
     }
 
     private WorkloadSettings workload(WorkloadSettings load) {
-        return load.with(Workload.CLIENT, client.orElse(load.get(Workload.CLIENT)))
-                .with(Workload.RATE, atLeast(0, "--rate", rate).orElse(load.get(Workload.RATE)))
+        return atLeast(0, "--rate", rate)
+                .map(written -> load.with(Workload.RATE, written))
+                .orElse(load)
+                .with(Workload.CLIENT, client.orElse(load.get(Workload.CLIENT)))
                 .with(Workload.PRODUCERS, atLeast(1, "--producers", producers).orElse(load.get(Workload.PRODUCERS)));
     }
 

@@ -88,7 +88,7 @@ public final class InitCommand implements Runnable {
             """;
 
     private static final String APPLICATION_TEMPLATE = """
-            # Find its unsafe crash points with 'sunder crash-points FILE'. 'sunder run FILE' injects the faults below.
+            # Find its unsafe crash points with 'sunder crash-points FILE --trust'. 'sunder run FILE' injects the faults below.
             name: '%s'
             about: Every order becomes an invoice, wherever the application crashes.
             brokers: 1
@@ -173,7 +173,7 @@ public final class InitCommand implements Runnable {
         SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
         System.out.println(
                 application
-                        ? "next: set its command and topics, then sunder crash-points " + file
+                        ? "next: set its command and topics, then sunder crash-points " + file + " --trust"
                         : "next: sunder run " + file);
     }
 

@@ -31,10 +31,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A published run could be sent back together with other programs, which its relative paths would then find. The
  * proof therefore holds only at the file's original path, or in the original working directory.
+ *
+ * <p>The user's consent to any other file is kept beside the key. It holds for one content, path and working directory.
  */
 public final class Seal {
-    static final String FILE = ".seal";
-
+    private static final String FILE = ".seal";
+    private static final String CONSENTS = "consents";
     private static final String KEY = "seal.key";
     private static final String ALGORITHM = "HmacSHA256";
     private static final int KEY_BYTES = 32;
@@ -62,7 +64,7 @@ public final class Seal {
     public void write(Path file, String text) {
         RunDirectory.write(file, text);
         try {
-            List<String> seals = new ArrayList<>(seals(file, text));
+            List<String> seals = new ArrayList<>(List.of(ofPath(file, text), ofWorkingDirectory(text)));
             saved(file).stream().limit(MAX_SEALS - seals.size()).forEach(seals::add);
             AtomicFile.write(file.resolveSibling(FILE), String.join("\n", seals) + "\n");
         } catch (IOException | ClusterException e) {
@@ -81,14 +83,49 @@ public final class Seal {
         }
     }
 
-    /** Returns whether {@link #write} wrote this text. The caller passes the text that it is going to run. */
-    public boolean isOwn(Path file, String text) {
+    /**
+     * Returns whether {@link #write} wrote this text. The caller passes the text that it is going to run.
+     *
+     * @param onlyInPlace whether the file must still have its original path
+     */
+    public boolean isOwn(Path file, String text, boolean onlyInPlace) {
         try {
             List<String> saved = saved(file);
-            return !saved.isEmpty() && seals(file, text).stream().anyMatch(saved::contains);
+            return !saved.isEmpty()
+                    && (saved.contains(ofPath(file, text))
+                            || (!onlyInPlace && saved.contains(ofWorkingDirectory(text))));
         } catch (IOException | ClusterException e) {
             return false;
         }
+    }
+
+    /** Records that the user has accepted a file with this content. A failure is only logged. */
+    void rememberConsent(Path file, String content) {
+        try {
+            Path consent = consent(file, content);
+            Files.createDirectories(consent.resolveSibling(""));
+            Files.writeString(consent, "");
+        } catch (IOException | ClusterException e) {
+            LoggerFactory.getLogger(Seal.class).debug("the consent to {} could not be saved", file, e);
+        }
+    }
+
+    boolean hasConsent(Path file, String content) {
+        try {
+            return Files.exists(consent(file, content));
+        } catch (IOException | ClusterException e) {
+            return false;
+        }
+    }
+
+    /** Does not resolve a link to the file, because an application finds its programs next to the link. */
+    private static Path location(Path file) throws IOException {
+        return file.toAbsolutePath().resolveSibling("").toRealPath().resolve(file.getFileName());
+    }
+
+    private Path consent(Path file, String content) throws IOException {
+        String name = hmac("consent " + location(file) + "\0" + workingDirectory + "\0" + content);
+        return keyDirectory.get().resolve(CONSENTS).resolve(name);
     }
 
     private static List<String> saved(Path file) throws IOException {
@@ -103,17 +140,18 @@ public final class Seal {
         }
     }
 
-    private List<String> seals(Path file, String text) throws IOException {
-        byte[] key = key();
-        return List.of(
-                hmac(key, "file " + file.toRealPath() + "\0" + text),
-                hmac(key, "working directory " + workingDirectory + "\0" + text));
+    private String ofPath(Path file, String text) throws IOException {
+        return hmac("file " + location(file) + "\0" + text);
     }
 
-    private static String hmac(byte[] key, String message) {
+    private String ofWorkingDirectory(String text) throws IOException {
+        return hmac("working directory " + workingDirectory + "\0" + text);
+    }
+
+    private String hmac(String message) throws IOException {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
+            mac.init(new SecretKeySpec(key(), ALGORITHM));
             return HexFormat.of().formatHex(mac.doFinal(message.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has " + ALGORITHM, e);

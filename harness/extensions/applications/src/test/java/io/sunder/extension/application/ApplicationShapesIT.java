@@ -43,6 +43,7 @@ class ApplicationShapesIT {
                 folder,
                 ExampleApplicationsIT.python(),
                 "run",
+                "--trust",
                 SHAPES.resolve(scenario).toString())) {
             Ended ended = sunder.await(Duration.ofMinutes(6));
 

@@ -46,7 +46,7 @@ class ApplicationWorkloadIT {
                 SCENARIO.formatted(
                         CopyApplication.class.getName(), omitted, java, System.getProperty("java.class.path"), id));
 
-        Ended ended = SunderProcess.run(folder, Duration.ofMinutes(5), "run", "copy.yaml");
+        Ended ended = SunderProcess.run(folder, Duration.ofMinutes(5), "run", "copy.yaml", "--trust");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(exitCode);
         assertThat(ended.output()).contains(message).doesNotContain("\tat ");

@@ -101,7 +101,7 @@ class ContainerWorkerIT {
     }
 
     private void assertReplaysLocally(String scenario) throws IOException, InterruptedException {
-        try (SunderProcess sunder = start("run", scenario, "--runtime=simulation", "--seed=1")) {
+        try (SunderProcess sunder = start("run", scenario, "--trust", "--runtime=simulation", "--seed=1")) {
             Ended ended = sunder.await(LIMIT);
             assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
             assertThat(ended.output()).contains("simulation in a container");
@@ -109,7 +109,7 @@ class ContainerWorkerIT {
         RunDirectory original = latest();
         assertThat(Files.getPosixFilePermissions(original.nodes().resolve("broker-1/server.properties")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(Seal.ofThisUser().isOwn(original.schedule(), Files.readString(original.schedule())))
+        assertThat(Seal.ofThisUser().isOwn(original.schedule(), Files.readString(original.schedule()), true))
                 .isTrue();
 
         Ended replay = SunderProcess.run(folder, LIMIT, "replay", "latest");

@@ -40,7 +40,7 @@ class CrashPointsIT {
 
     private Ended sweep(String mode, String... options) throws IOException, InterruptedException {
         LedgerScenario.write(folder, "command: " + LedgerScenario.command(mode), "");
-        return sunder(Stream.concat(Stream.of("crash-points", LedgerScenario.FILE), Stream.of(options))
+        return sunder(Stream.concat(Stream.of("crash-points", "--trust", LedgerScenario.FILE), Stream.of(options))
                 .toArray(String[]::new));
     }
 
@@ -76,7 +76,8 @@ class CrashPointsIT {
     void theWindowOfTheGuideHasFramesOfKafkaStreams() throws IOException, InterruptedException {
         Path scenario = ExampleApplicationsIT.built("streams").resolve("crash-points.yaml");
 
-        assertThat(sunder("crash-points", scenario.toAbsolutePath().toString()).output())
+        assertThat(sunder("crash-points", "--trust", scenario.toAbsolutePath().toString())
+                        .output())
                 .contains(
                         "A crash after Produce to invoices and before OffsetCommit duplicates results.",
                         "after Produce to invoices: at org.apache.kafka.streams.");
@@ -112,7 +113,7 @@ class CrashPointsIT {
                         .replaceFirst("results: .*", "outputs: [{topic: first}, {topic: second}]")
                         .replace("exactly-once", "at-least-once"));
 
-        assertThat(sunder("crash-points", LedgerScenario.FILE).output())
+        assertThat(sunder("crash-points", "--trust", LedgerScenario.FILE).output())
                 .contains("loses results.", "while its sends are slow", "first: ");
     }
 
@@ -132,7 +133,7 @@ class CrashPointsIT {
                         + "'}, web: {command: sleep 600}}",
                 "");
 
-        Ended ended = sunder("crash-points", LedgerScenario.FILE, "--runtime=process", "--keep-faults");
+        Ended ended = sunder("crash-points", "--trust", LedgerScenario.FILE, "--runtime=process", "--keep-faults");
 
         assertThat(ended.output()).contains("the program web was never crashed").doesNotContain("program ledger");
         assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
@@ -184,8 +185,8 @@ class CrashPointsIT {
     void theEarlyCommitOfThePythonExampleIsFoundOnProcesses() throws IOException, InterruptedException {
         Path scenario = ClientsIT.EXAMPLES.resolve("sqlite/crash-points.yaml").toAbsolutePath();
 
-        try (SunderProcess sunder =
-                SunderProcess.start(folder, ExampleApplicationsIT.python(), "crash-points", scenario.toString())) {
+        try (SunderProcess sunder = SunderProcess.start(
+                folder, ExampleApplicationsIT.python(), "crash-points", "--trust", scenario.toString())) {
             assertThat(sunder.await(LIMIT).output())
                     .contains("using real nodes", "A crash just after OffsetCommit loses results.");
         }

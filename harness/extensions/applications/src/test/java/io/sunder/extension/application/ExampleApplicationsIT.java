@@ -140,7 +140,7 @@ class ExampleApplicationsIT {
     private Verdict run(Path scenario, int seed, Map<String, String> environment)
             throws IOException, InterruptedException {
         try (SunderProcess sunder = SunderProcess.start(
-                folder, environment, "run", scenario.toString(), "--seed=" + seed, "--ready-timeout=3m")) {
+                folder, environment, "run", scenario.toString(), "--trust", "--seed=" + seed, "--ready-timeout=3m")) {
             Ended ended = sunder.await(RUN_TIMEOUT);
             RunDirectory run = RunDirectory.named("latest", folder.resolve("store"))
                     .findFirst()

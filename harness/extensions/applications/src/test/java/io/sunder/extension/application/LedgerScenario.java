@@ -23,7 +23,7 @@ public final class LedgerScenario {
      */
     public static Ended simulate(Path folder, String mode, String more) throws IOException, InterruptedException {
         write(folder, "command: " + command(mode), more);
-        return SunderProcess.run(folder, Duration.ofMinutes(10), "run", FILE, "--runtime=simulation");
+        return SunderProcess.run(folder, Duration.ofMinutes(10), "run", FILE, "--trust", "--runtime=simulation");
     }
 
     static void write(Path folder, String programs, String more) throws IOException {

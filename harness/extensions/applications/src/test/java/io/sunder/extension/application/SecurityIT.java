@@ -66,6 +66,7 @@ class SecurityIT {
                 """.formatted(CopyApplication.class.getName(), JAVA, System.getProperty("java.class.path")),
                 "run",
                 "s.yaml",
+                "--trust",
                 "--keep-data");
 
         String password = Files.readString(folder.resolve("password"));

@@ -19,7 +19,6 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.Runtimes;
-import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -179,9 +178,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
     private Scenario read(String source) {
         String text = ScenarioLibrary.resolve(source);
         Scenario read = ScenarioFile.parse(source, text);
-        if (TrustPolicy.isResult(Path.of(source))) {
-            trust.policy().require(Path.of(source), text, Privileges.of(read));
-        }
+        trust.policy().require(source, text, Privileges.of(read));
         // The properties of the command line are defaults of the topics too.
         Scenario overridden =
                 ScenarioFile.parse(source, text, cluster -> cluster.overriding(NameValue.map(properties)));

@@ -43,6 +43,7 @@ class ApplicationHuntIT {
                 Duration.ofMinutes(20),
                 "hunt",
                 "copy.yaml",
+                "--trust",
                 "--first",
                 "--budget=12m",
                 "--without=expire-session,kill-at-txn-offset-commit,kill-at-end-txn",

@@ -77,6 +77,7 @@ class SimulatedApplicationIT {
                 LIMIT,
                 "hunt",
                 LedgerScenario.FILE,
+                "--trust",
                 "--runtime=simulation",
                 "--first",
                 "--budget=4m",
