@@ -18,6 +18,7 @@ import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -73,8 +74,10 @@ final class UnknownReasons {
             unknown.finalRead(checked);
         }
         checked.partitions()
-                .forEach(partition ->
-                        partition.shortReread().ifPresent(message -> unknown.add(Kind.INCOMPLETE_REREAD, message)));
+                .forEach(partition -> partition
+                        .shortReread()
+                        .ifPresent(message ->
+                                unknown.addUnread(Kind.INCOMPLETE_REREAD, message, List.of(partition.name()))));
         RemoteReads.untestedTopics(history)
                 .forEach(topic -> unknown.add(
                         Kind.NO_REMOTE_READ,
@@ -88,6 +91,10 @@ final class UnknownReasons {
 
     private void add(Kind kind, String message) {
         reasons.add(new UnknownReason(kind, message));
+    }
+
+    private void addUnread(Kind kind, String message, Collection<String> partitions) {
+        reasons.add(UnknownReason.unread(kind, message, partitions));
     }
 
     private void traffic(boolean hasDumps) {
@@ -218,8 +225,10 @@ final class UnknownReasons {
             return;
         }
         checked.partitions()
-                .forEach(partition ->
-                        partition.incompleteRead().ifPresent(message -> add(Kind.INCOMPLETE_FINAL_READ, message)));
+                .forEach(partition -> partition
+                        .incompleteRead()
+                        .ifPresent(
+                                message -> addUnread(Kind.INCOMPLETE_FINAL_READ, message, List.of(partition.name()))));
     }
 
     private void unseen(List<Findings> findings) {
@@ -228,10 +237,11 @@ final class UnknownReasons {
                 AnomalyExample first = found.examples().get(0);
                 String where =
                         first.offset().isPresent() ? " offset " + first.offset().getAsLong() : "";
-                add(
+                addUnread(
                         Kind.UNREAD_RECORDS,
                         found.count() + " acknowledged record(s) were never consumed, starting with "
-                                + first.partition() + where + "; the read may be incomplete");
+                                + first.partition() + where + "; the read may be incomplete",
+                        found.byPartition().keySet());
             }
         }
     }

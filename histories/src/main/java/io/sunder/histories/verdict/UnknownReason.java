@@ -6,6 +6,7 @@ import static io.sunder.histories.history.Guarantee.NO_DUPLICATES;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 
 import io.sunder.histories.history.Guarantee;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,10 +18,22 @@ import java.util.Locale;
  * @param kind the type of the reason
  * @param message a one-line description, for example {@code final read incomplete: orders-0 reached 40 of 64}
  * @param guarantees the guarantees that it leaves undecided; none if they held in what little the run has tested
+ * @param unreadPartitions the partitions that were not read to their end, if that is the reason; otherwise none
  */
-public record UnknownReason(Kind kind, String message, List<Guarantee> guarantees) {
+public record UnknownReason(Kind kind, String message, List<Guarantee> guarantees, List<String> unreadPartitions) {
     public UnknownReason {
         guarantees = List.copyOf(guarantees);
+        unreadPartitions = List.copyOf(unreadPartitions);
+    }
+
+    /** Creates a reason that is not about the read of certain partitions. */
+    public UnknownReason(Kind kind, String message, List<Guarantee> guarantees) {
+        this(kind, message, guarantees, List.of());
+    }
+
+    /** Returns the reason that some partitions were not read to their end. */
+    public static UnknownReason unread(Kind kind, String message, Collection<String> partitions) {
+        return new UnknownReason(kind, message, kind.guarantees, List.copyOf(partitions));
     }
 
     /** Creates a reason that leaves the usual guarantees of its kind undecided. */

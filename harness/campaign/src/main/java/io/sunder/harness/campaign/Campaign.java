@@ -9,12 +9,12 @@ import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
@@ -220,7 +220,7 @@ public final class Campaign {
         comparison.resume();
         for (RunSummary saved : results.latest()) {
             plannedRuns.stream()
-                    .filter(planned -> saved.isUndecided() && planned.key().equals(saved.key()))
+                    .filter(planned -> saved.isPending() && planned.key().equals(saved.key()))
                     .forEach(planned -> comparison.add(CampaignComparison.origin(planned), planned.settings(), saved));
         }
     }
@@ -251,8 +251,7 @@ public final class Campaign {
                 file.latest().stream().filter(RunSummary::hasVerdict).toList();
         Set<RunKey> planned = plan.entries().stream().map(PlanEntry::key).collect(Collectors.toSet());
         String programs = done.stream()
-                .filter(result ->
-                        result.against(baseline).category() == Category.AS_EXPECTED && planned.contains(result.key()))
+                .filter(result -> result.against(baseline).result() == Result.PASSED && planned.contains(result.key()))
                 .map(result -> result.key().scenario())
                 .distinct()
                 .flatMap(name -> scenarios.unidentifiedPrograms(name).stream())

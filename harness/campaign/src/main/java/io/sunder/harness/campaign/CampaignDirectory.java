@@ -8,7 +8,6 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
 import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -69,8 +68,10 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
     public CampaignReport summarize(CampaignReport report) {
-        CampaignTrend trend = CampaignTrend.read(path).with(results.latest(), report.at());
-        RunDirectory.write(path.resolve("outcome.txt"), YamlValue.keyword(report.outcome()) + "\n");
+        CampaignTrend trend = CampaignTrend.read(path)
+                .with(report.episodes().isPresent() ? report.counted() : results.latest(), report.at());
+        RunDirectory.write(
+                path.resolve("outcome.txt"), report.decision().result().json() + "\n");
         RunDirectory.write(path.resolve("junit.xml"), JUnitXml.of(report));
         RunDirectory.write(path.resolve(CampaignHtml.FILE), CampaignHtml.of(report, trend));
         trend.write(path);

@@ -1,8 +1,8 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.history.Guarantee;
@@ -45,7 +45,7 @@ final class KeepPolicy implements UnaryOperator<RunSummary> {
             return result;
         }
         try {
-            if (result.category() == Category.AS_EXPECTED) {
+            if (result.result() == Result.PASSED) {
                 int kept = result.hasOnlyKnownFindings() ? runsWithNodes : hasAllowedDamage(result) ? 1 : 0;
                 return kept > 0 && count(result) <= kept ? result : result.deleteRun();
             }

@@ -5,10 +5,10 @@ import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.history.IoReason;
@@ -143,7 +143,7 @@ public final class Merge {
                     ? hunts.report(this)
                     : CampaignReport.of(plan(), directory.results(), directory.runs());
             boolean failedElsewhere = directory.results().latest().stream()
-                    .anyMatch(result -> result.category() == Category.FAILED
+                    .anyMatch(result -> result.result() == Result.FAILED
                             && hunted().isEmpty()
                             && !all.results().contains(result));
             CampaignReport report = all.withBaseline(baseline)
@@ -186,7 +186,7 @@ public final class Merge {
         }
         // Earlier calls may have left results of one run in two shards. The last result counts, so failures go last.
         all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
-                .thenComparing(result -> result.category() == Category.FAILED));
+                .thenComparing(result -> result.result() == Result.FAILED));
         runs.unlink();
         directory.results().write(all);
         SettingsFile settings = new SettingsFile(path);

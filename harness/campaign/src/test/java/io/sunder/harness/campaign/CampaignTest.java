@@ -11,8 +11,8 @@ import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -60,8 +60,8 @@ class CampaignTest {
         CampaignReport report = run(campaign("1..3", "quickstart").jobs(2));
 
         assertThat(report.results())
-                .extracting(RunSummary::category)
-                .containsExactly(Category.AS_EXPECTED, Category.FAILED, Category.AS_EXPECTED);
+                .extracting(RunSummary::result)
+                .containsExactly(Result.PASSED, Result.FAILED, Result.PASSED);
         assertThat(directory.resolve("results/junit.xml")).content().contains("failures=\"1\"");
         assertThat(directory.resolve("results/summary.html")).content().contains("3 of 3 runs done");
         assertThat(directory.resolve("results/runs/quickstart").toFile().list()).hasSize(1);

@@ -6,14 +6,16 @@ import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignHtml;
-import io.sunder.harness.campaign.summary.CampaignOutcome;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.GitHubNotes;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.Console.ScreenLine;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the progress and the summary of a campaign. */
 public final class CampaignOutput implements ResultListener {
@@ -69,10 +72,10 @@ public final class CampaignOutput implements ResultListener {
         startTimes.remove(plannedRun.key());
         results.add(result);
         done++;
-        exitCodeSoFar.accept(exitCode(results, results.size() + planned - done));
+        exitCodeSoFar.accept(exitCodeIfInterrupted(results));
         String message = result.headline().lines().findFirst().orElse("");
         boolean damaged = result.guarantees().hasAllowedDamage();
-        console.print((damaged && result.category() == Category.AS_EXPECTED ? Colour.YELLOW : colour(result.category()))
+        console.print((damaged && result.result() == Result.PASSED ? Colour.YELLOW : colour(result.result()))
                 .of(String.format(
                         Locale.ROOT,
                         "%4d/%d  %-40s %-13s %6.1f s%s%s",
@@ -82,7 +85,7 @@ public final class CampaignOutput implements ResultListener {
                         result.status().json(),
                         result.seconds(),
                         done == planned ? "" : "  (" + timeLeft() + ")",
-                        result.category() == Category.AS_EXPECTED && !result.hasOnlyKnownFindings() && !damaged
+                        result.result() == Result.PASSED && !result.hasOnlyKnownFindings() && !damaged
                                 ? ""
                                 : "  " + message)));
         result.directory()
@@ -94,7 +97,7 @@ public final class CampaignOutput implements ResultListener {
 
     @Override
     public void compared(RunSummary result) {
-        console.print(colour(result.category())
+        console.print(colour(result.result())
                 .of("compared   " + result.key() + ": " + result.findings().describeComparison()));
     }
 
@@ -109,9 +112,8 @@ public final class CampaignOutput implements ResultListener {
         lines.add(Colour.BOLD.of(Console.bar(done, planned) + " " + done + " of " + planned + " runs, "
                 + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
         results.stream()
-                .collect(Collectors.groupingBy(RunSummary::category, TreeMap::new, Collectors.counting()))
-                .forEach((category, count) ->
-                        lines.add(colour(category).of("so far     " + count + " " + category.describe())));
+                .collect(Collectors.groupingBy(RunSummary::result, TreeMap::new, Collectors.counting()))
+                .forEach((result, count) -> lines.add(colour(result).of("so far     " + count + " " + result.json())));
         startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
                 "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
         console.progressIfSlow(
@@ -119,11 +121,11 @@ public final class CampaignOutput implements ResultListener {
         console.screen(lines);
     }
 
-    private static Colour colour(Category category) {
-        return switch (category) {
-            case AS_EXPECTED -> Colour.GREEN;
+    private static Colour colour(Result result) {
+        return switch (result) {
+            case PASSED -> Colour.GREEN;
             case FAILED -> Colour.RED;
-            case UNKNOWN, HARNESS_ERROR -> Colour.YELLOW;
+            case PENDING, UNKNOWN, ERROR -> Colour.YELLOW;
         };
     }
 
@@ -146,17 +148,14 @@ public final class CampaignOutput implements ResultListener {
             console.detail(result.key() + ": " + result.reason());
             result.details().forEach(line -> console.detail("  " + line));
         }
-        GitHubNotes.annotations(report.results(), System.getenv()).forEach(console::printWorkflowCommand);
+        GitHubNotes.annotations(report.counted(), System.getenv()).forEach(console::printWorkflowCommand);
         GitHubNotes.summarize(report, System.getenv());
         console.conclude(summary(directory, report));
     }
 
-    /** A campaign passes if its verdicts are the expected ones, which need not be valid. */
     private static TerminalSummary summary(Path directory, CampaignReport report) {
-        TerminalSummary summary = report.outcome() == CampaignOutcome.UNDECIDED
-                ? new TerminalSummary(Colour.YELLOW, "UNDECIDED", report.headline())
-                : ExitCode.summary(exitCode(report), "PASSED", "FAILED", report.headline())
-                        .amberIf(report.damage().isPresent());
+        TerminalSummary summary = report.decision().summary();
+        report.damage().ifPresent(damage -> summary.add(Rank.ESSENTIAL, "damage", damage));
         List<RunSummary> unexpected = report.unexpected();
         List<String> reasons = unexpected.stream()
                 .map(result -> result.key() + ": "
@@ -186,7 +185,7 @@ public final class CampaignOutput implements ResultListener {
         }
         List<String> inherited = report.results().stream()
                 .flatMap(result -> result.findings().attributions().stream())
-                .filter(found -> found.kind() == FindingAttribution.Kind.PRE_EXISTING)
+                .filter(found -> found.kind() == ReferenceAnswer.PRE_EXISTING)
                 .map(FindingAttribution::cause)
                 .distinct()
                 .toList();
@@ -205,20 +204,13 @@ public final class CampaignOutput implements ResultListener {
     }
 
     public static int exitCode(CampaignReport report) {
-        return exitCode(report.outcome());
+        return ExitCode.of(report.decision());
     }
 
-    /** Returns the worst exit code. An expected verdict counts as valid, and a missing run as unknown. */
-    public static int exitCode(List<RunSummary> results, int planned) {
-        return exitCode(CampaignOutcome.of(results, results.size() >= planned));
-    }
-
-    private static int exitCode(CampaignOutcome outcome) {
-        return switch (outcome) {
-            case PASSED -> ExitCode.VALID;
-            case FAILED -> ExitCode.INVALID;
-            case UNDECIDED, UNKNOWN -> ExitCode.UNKNOWN;
-            case ERROR -> ExitCode.HARNESS;
-        };
+    /** Returns the exit code of a job that ends with these results, before its summary. */
+    public static int exitCodeIfInterrupted(List<RunSummary> results) {
+        Stream<Item> rest = Stream.of(new Item.Untested("the job was interrupted"));
+        return ExitCode.of(Decision.of(
+                Stream.concat(results.stream().map(RunSummary::item), rest).toList()));
     }
 }

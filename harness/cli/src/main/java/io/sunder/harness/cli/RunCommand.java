@@ -11,6 +11,8 @@ import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -225,15 +227,14 @@ final class RunCommand implements Callable<Integer> {
     private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
         RunSettings settings = resolved.settings;
         RunKey key = PlannedRun.of(settings).key();
-        RunSummary classified =
-                RunSummary.of(key, ExpectedVerdict.VALID, result).against(known);
-        RunOutput output = new RunOutput(console, result.verdict());
+        ExpectedVerdict expected = settings.scenario().expected();
+        RunSummary classified = RunSummary.of(key, expected, result).against(known);
+        Decision decision = Decision.of(List.of(
+                RunItem.of(result.verdict(), expected, classified.findings().groups())));
+        RunOutput output = new RunOutput(console, result.verdict(), decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
-        output.expecting(RunSummary.of(key, settings.scenario().expected(), result)
-                        .against(known))
-                .comparing(classified, known)
-                .printVerdict(result.directory());
-        return ExitCode.of(classified.statusWithoutKnown());
+        output.expecting(expected).comparing(classified, known).printVerdict(result.directory());
+        return ExitCode.of(decision);
     }
 
     /** Prepends the command line to the scenario's text, so that the run directory records what was run. */

@@ -2,27 +2,24 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.FindingSummary;
-import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ReproducedBug;
-import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Prints the end of a single run: its details if they were requested, its verdict, and the next commands. */
 public final class RunOutput {
@@ -30,10 +27,10 @@ public final class RunOutput {
     private final Verdict verdict;
     private final TerminalSummary summary;
 
-    public RunOutput(Console console, Verdict verdict) {
+    public RunOutput(Console console, Verdict verdict, Decision decision) {
         this.console = console;
         this.verdict = verdict;
-        this.summary = TerminalVerdict.of(verdict);
+        this.summary = TerminalVerdict.of(verdict, decision);
         printDetails(console, verdict);
     }
 
@@ -44,26 +41,11 @@ public final class RunOutput {
     }
 
     /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
-    RunOutput expecting(RunSummary result) {
-        if (result.expected() != Status.VALID) {
-            summary.add(Rank.IMPORTANT, "expected", describeExpectation(result));
+    RunOutput expecting(ExpectedVerdict expected) {
+        if (!expected.equals(ExpectedVerdict.VALID)) {
+            summary.add(Rank.IMPORTANT, "expected", expected.describe() + ", as the scenario's 'expect' says");
         }
         return this;
-    }
-
-    /** Says whether a campaign would accept the result. */
-    static String describeExpectation(RunSummary result) {
-        String expected = result.expected().json();
-        if (result.category() == Category.AS_EXPECTED) {
-            return expected + ": the scenario is meant to have this verdict";
-        } else if (result.status() != result.expected()) {
-            return expected + ", but the verdict is " + result.status().json();
-        } else if (result.category() == Category.UNKNOWN) {
-            return expected + ", but the run also has reasons for an unknown verdict";
-        }
-        return result.findings().expectedAnomalies().stream()
-                .map(AnomalySelector::json)
-                .collect(Collectors.joining(" or ", "only ", ", but the violations are " + result.anomalies()));
     }
 
     /** Says whether the run shows the bug that its scenario describes. */
@@ -88,9 +70,7 @@ public final class RunOutput {
         List<String> parts = new ArrayList<>();
         if (!result.tickets().isEmpty()) {
             parts.add("matches " + String.join(", ", result.tickets())
-                    + (result.hasOnlyKnownFindings()
-                            ? ", so the exit code is " + ExitCode.of(result.statusWithoutKnown())
-                            : ", but other violations are new"));
+                    + (result.newFindings().isEmpty() ? "" : ", but other violations are new"));
         }
         result.newFindings().stream()
                 .flatMap(group ->

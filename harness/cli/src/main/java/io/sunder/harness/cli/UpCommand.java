@@ -7,6 +7,7 @@ import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.cli.up.UpListener;
 import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Interruption;
@@ -97,7 +98,7 @@ final class UpCommand implements Callable<Integer> {
             RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
                     .with(listener.clients())
                     .execute(Instant.now(), listener);
-            RunOutput output = new RunOutput(console, result.verdict());
+            RunOutput output = new RunOutput(console, result.verdict(), Decision.of(result.verdict()));
             listener.describeAppended().ifPresent(output::appended);
             output.printVerdict(result.directory());
             RunOutput.printSequel(console, result.directory(), result.verdict());

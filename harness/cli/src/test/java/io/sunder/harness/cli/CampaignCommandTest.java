@@ -94,15 +94,14 @@ class CampaignCommandTest {
     }
 
     @Test
-    void theWorstResultDecidesTheExitCode() {
-        assertEquals(ExitCode.VALID, CampaignOutput.exitCode(List.of(result(Status.VALID)), 1));
-        assertEquals(ExitCode.UNKNOWN, CampaignOutput.exitCode(List.of(result(Status.VALID)), 2));
+    void anInterruptedCampaignCannotPass() {
+        assertEquals(ExitCode.UNKNOWN, CampaignOutput.exitCodeIfInterrupted(List.of(result(Status.VALID))));
         assertEquals(
                 ExitCode.HARNESS,
-                CampaignOutput.exitCode(List.of(result(Status.UNKNOWN), result(Status.HARNESS_ERROR)), 2));
+                CampaignOutput.exitCodeIfInterrupted(List.of(result(Status.UNKNOWN), result(Status.HARNESS_ERROR))));
         assertEquals(
                 ExitCode.INVALID,
-                CampaignOutput.exitCode(List.of(result(Status.INVALID), result(Status.HARNESS_ERROR)), 2));
+                CampaignOutput.exitCodeIfInterrupted(List.of(result(Status.INVALID), result(Status.HARNESS_ERROR))));
     }
 
     private static RunSummary result(Status status) {

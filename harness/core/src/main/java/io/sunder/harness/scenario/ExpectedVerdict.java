@@ -8,14 +8,17 @@ import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.Syntax;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The result that a campaign accepts for a scenario.
+ * The result with which a run of a scenario passes.
  *
  * @param verdict {@code valid}, {@code invalid} or {@code unknown}
  * @param anomalies if not empty, an invalid run must have a violation that one of these selects, and no other
@@ -37,6 +40,28 @@ public record ExpectedVerdict(String verdict, Set<AnomalySelector> anomalies) {
 
     public ExpectedVerdict {
         anomalies = AnomalySelector.sorted(anomalies);
+    }
+
+    /** Returns the {@link #verdict} as an outcome. */
+    public Outcome outcome() {
+        return Outcome.valueOf(verdict.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns whether any violation is expected, whatever its anomaly. */
+    public boolean acceptsAll() {
+        return outcome() == Outcome.INVALID && anomalies.isEmpty();
+    }
+
+    /** Returns whether a violation with this anomaly is expected. */
+    public boolean accepts(AnomalyKind anomaly) {
+        return acceptsAll() || anomalies.stream().anyMatch(selector -> selector.includes(anomaly));
+    }
+
+    /** Returns a text such as {@code invalid} or {@code durability or duplicate}. */
+    public String describe() {
+        return anomalies.isEmpty()
+                ? verdict
+                : anomalies.stream().map(AnomalySelector::json).collect(Collectors.joining(" or "));
     }
 
     /** Parses a value that has the {@link #SYNTAX}. */

@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import static io.sunder.histories.verdict.GuaranteeText.counted;
 
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
@@ -43,10 +44,16 @@ public final class TerminalVerdict {
 
     /** Returns a summary to which the command adds its own statements and the next commands. */
     public static TerminalSummary of(Verdict verdict) {
+        return of(verdict, Decision.of(verdict));
+    }
+
+    /** Like {@link #of(Verdict)}, for a job that has more to decide than this verdict. */
+    public static TerminalSummary of(Verdict verdict, Decision decision) {
         Guarantees guarantees = verdict.guarantees();
-        TerminalSummary summary = new TerminalSummary(
-                        colour(verdict.outcome()), verdict.outcome().name(), guarantees.headline())
-                .amberIf(guarantees.hasAllowedDamage());
+        TerminalSummary summary = decision.summary();
+        if (!decision.sentence().equals(guarantees.headline())) {
+            summary.add(Rank.ESSENTIAL, "verdict", verdict.outcome().json() + ": " + guarantees.headline());
+        }
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         List<String> reasons = verdict.reasons();
         reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));
@@ -121,14 +128,6 @@ public final class TerminalVerdict {
                 .filter(loss -> !verdict.reasons().contains(loss))
                 .ifPresent(loss -> summary.addInFull("clients", loss));
         summary.addAll(Rank.IMPORTANT, "unchecked", coverage.limits(), MAX_UNCHECKED);
-    }
-
-    private static Colour colour(Outcome outcome) {
-        return switch (outcome) {
-            case VALID -> Colour.GREEN;
-            case INVALID -> Colour.RED;
-            case UNKNOWN -> Colour.YELLOW;
-        };
     }
 
     private static Colour colour(Status status) {

@@ -11,9 +11,6 @@ public record Proportion(int hits, int runs) {
     /** The 97.5 % quantile of the standard normal distribution. */
     private static final double Z = 1.959963984540054;
 
-    /** Tables as likely as the observed one also count, despite rounding errors. */
-    private static final double TOLERANCE = 1 + 1e-7;
-
     public Proportion {
         if (hits < 0 || hits > runs) {
             throw new IllegalArgumentException(hits + " of " + runs);
@@ -56,25 +53,8 @@ public record Proportion(int hits, int runs) {
     }
 
     /**
-     * Returns the two-sided p-value of Fisher's exact test (R. A. Fisher, 1922): the probability of a difference at
-     * least this large if the true rates are equal.
-     */
-    public double pDifferent(Proportion other) {
-        int all = hits + other.hits();
-        double observed = likelihood(hits, runs, all, other.runs());
-        double sum = 0;
-        for (int k = Math.max(0, all - other.runs()); k <= Math.min(all, runs); k++) {
-            double probability = likelihood(k, runs, all, other.runs());
-            if (probability <= observed * TOLERANCE) {
-                sum += probability;
-            }
-        }
-        return Math.min(1, sum);
-    }
-
-    /**
-     * Returns the one-sided p-value of Fisher's exact test: the probability of at most this many hits if the true rate
-     * is no lower than that of the other proportion.
+     * Returns the one-sided p-value of Fisher's exact test (R. A. Fisher, 1922): the probability of at most this many
+     * hits if the true rate is no lower than that of the other proportion.
      */
     public double pLower(Proportion other) {
         int all = hits + other.hits();

@@ -1,8 +1,12 @@
 package io.sunder.harness.campaign.runs;
 
+import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Guarantees;
@@ -13,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -23,14 +26,14 @@ import tools.jackson.databind.node.ObjectNode;
  * The violations of a run, and what decides whether they fail it.
  *
  * @param groups the violations by signature, with the tickets of the baseline that was applied last
- * @param undecided the reasons why the verdict would be unknown without the violations
+ * @param gaps the reasons for an unknown verdict that {@linkplain Gaps count}
  * @param expectedAnomalies the anomalies that the scenario expects, if it names any
  * @param guarantees what happened, and the status of each guarantee
  * @param compared the results of the comparison with a reference build
  */
 public record RunFindings(
         List<ViolationGroup> groups,
-        List<String> undecided,
+        List<String> gaps,
         Set<AnomalySelector> expectedAnomalies,
         Guarantees guarantees,
         Compared compared) {
@@ -56,22 +59,22 @@ public record RunFindings(
 
     public RunFindings {
         groups = List.copyOf(groups);
-        undecided = List.copyOf(undecided);
+        gaps = List.copyOf(gaps);
         expectedAnomalies = AnomalySelector.sorted(expectedAnomalies);
     }
 
     /** Creates findings that were not compared with a reference. */
     public RunFindings(
             List<ViolationGroup> groups,
-            List<String> undecided,
+            List<String> gaps,
             Set<AnomalySelector> expectedAnomalies,
             Guarantees guarantees) {
-        this(groups, undecided, expectedAnomalies, guarantees, Compared.NONE);
+        this(groups, gaps, expectedAnomalies, guarantees, Compared.NONE);
     }
 
     /** Returns a copy with another state of the comparison. */
     public RunFindings withCompared(Compared state) {
-        return new RunFindings(groups, undecided, expectedAnomalies, guarantees, state);
+        return new RunFindings(groups, gaps, expectedAnomalies, guarantees, state);
     }
 
     /** Returns the result of a group's comparison with a reference, if it had one. */
@@ -80,18 +83,18 @@ public record RunFindings(
     }
 
     /** Returns whether a group was compared with this result. */
-    public boolean is(FindingAttribution.Kind kind, ViolationGroup group) {
+    public boolean is(ReferenceAnswer kind, ViolationGroup group) {
         return attribution(group).filter(found -> found.kind() == kind).isPresent();
     }
 
-    /**
-     * Returns whether a group matches the baseline, or the reference has it too. A recognized bug that is more frequent
-     * than on the reference is not known, whatever the baseline says.
-     */
+    /** Returns how a group counts for a scenario with an expectation. */
+    Standing standing(ViolationGroup group, ExpectedVerdict expected) {
+        return Standing.of(group, expected, attribution(group).map(FindingAttribution::kind));
+    }
+
+    /** Returns whether a group is known or presumed, whatever its scenario expects. */
     public boolean isKnown(ViolationGroup group) {
-        boolean mayBeRegression =
-                !group.signature().bugs().isEmpty() && attribution(group).isPresent();
-        return is(FindingAttribution.Kind.PRE_EXISTING, group) || (group.isKnown() && !mayBeRegression);
+        return standing(group, ExpectedVerdict.VALID).isKnown();
     }
 
     /** Returns the result for each cause that was compared, the worst first. */
@@ -110,31 +113,23 @@ public record RunFindings(
 
     /** Returns a copy with other groups. */
     public RunFindings withGroups(List<ViolationGroup> newGroups) {
-        return new RunFindings(newGroups, undecided, expectedAnomalies, guarantees, compared);
+        return new RunFindings(newGroups, gaps, expectedAnomalies, guarantees, compared);
     }
 
-    /** Returns whether the groups that pass a test contain all violations, given as numbers by anomaly name. */
-    boolean cover(Map<String, Long> violations, Predicate<ViolationGroup> test) {
+    /** Returns whether the groups contain all violations, given as numbers by anomaly name. */
+    boolean cover(Map<String, Long> violations) {
         Map<String, Long> counts = groups.stream()
                 .collect(Collectors.toMap(
                         group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));
-        return !groups.isEmpty()
-                && groups.stream().allMatch(test)
-                && violations.entrySet().stream()
-                        .allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
-    }
-
-    /** Returns whether the scenario expects the anomaly of a group. */
-    public boolean isExpected(ViolationGroup group) {
-        return expectedAnomalies.stream()
-                .anyMatch(expected -> expected.includes(group.signature().anomaly()));
+        return violations.entrySet().stream()
+                .allMatch(found -> counts.getOrDefault(found.getKey(), 0L) >= found.getValue());
     }
 
     /** Reads the fields of a line of {@code results.jsonl}, or throws {@link IllegalArgumentException}. */
     static RunFindings read(JsonNode result) {
         return new RunFindings(
                 result.path("findings").valueStream().map(RunFindings::group).toList(),
-                strings(result.path("undecided")).toList(),
+                strings(result.path("gaps")).toList(),
                 strings(result.path("expected-anomalies"))
                         .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
                         .collect(Collectors.toSet()),
@@ -149,8 +144,7 @@ public record RunFindings(
                 attributions.put(
                         group(node).withTicket(Optional.empty()),
                         new FindingAttribution(
-                                FindingAttribution.Kind.of(
-                                        node.required("comparison").asString()),
+                                ReferenceAnswer.of(node.required("comparison").asString()),
                                 node.required("cause").asString(),
                                 node.required("evidence").asString()));
             }
@@ -216,7 +210,7 @@ public record RunFindings(
             result.put("comparison-seconds", Math.round(compared.seconds * 10) / 10.0)
                     .put("steps", compared.steps);
         }
-        undecided.forEach(reason -> result.withArrayProperty("undecided").add(reason));
+        gaps.forEach(reason -> result.withArrayProperty("gaps").add(reason));
         expectedAnomalies.forEach(
                 kind -> result.withArrayProperty("expected-anomalies").add(kind.json()));
     }

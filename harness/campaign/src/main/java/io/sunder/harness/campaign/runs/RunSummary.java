@@ -1,18 +1,24 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Provenance;
-import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,10 +26,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,20 +90,6 @@ public record RunSummary(
         }
     }
 
-    /** The status compared with the expected one. A control scenario that must be invalid passes when it is invalid. */
-    public enum Category {
-        AS_EXPECTED,
-        /** An unexpected anomaly was found, or an expected one was not. */
-        FAILED,
-        UNKNOWN,
-        HARNESS_ERROR;
-
-        /** Returns the name for messages, such as {@code as expected}. */
-        public String describe() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-    }
-
     /**
      * The findings about progress in a run.
      *
@@ -112,15 +102,17 @@ public record RunSummary(
         /** No finding. */
         public static final Liveness OK = new Liveness(0, true, true);
 
-        /** Returns the findings of a verdict. */
-        public static Liveness of(Verdict verdict) {
+        /** Returns the findings of a run. A failed read that one of its violations explains is not a further one. */
+        static Liveness of(RunResult run) {
+            Verdict verdict = run.verdict();
             long unavailableMs = verdict.availability().values().stream()
                     .filter(partition -> !partition.windows().isEmpty())
                     .mapToLong(partition -> partition.longestMs())
                     .max()
                     .orElse(0);
             // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
-            boolean clusterFailed = verdict.hasUnknown(UnknownReason.Category.CLUSTER)
+            boolean clusterFailed = Gaps.unexplained(verdict.unknown(), run.violations()).stream()
+                            .anyMatch(reason -> reason.category() == UnknownReason.Category.CLUSTER)
                     && !verdict.hasUnknown(UnknownReason.Category.MACHINE)
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
             boolean tested = verdict.unknown().stream()
@@ -158,19 +150,17 @@ public record RunSummary(
                 Status.of(verdict.outcome().json()),
                 Status.of(expected.verdict()),
                 violations,
-                Liveness.of(verdict),
+                Liveness.of(run),
                 messageOf(verdict),
                 0,
                 run.directory().path().toString(),
                 worst.map(found -> detailsOf(found, verdict)).orElse(List.of()),
                 verdict.provenance(),
-                worst.isEmpty()
-                        ? new RunFindings(List.of(), List.of(), Set.of(), verdict.guarantees())
-                        : new RunFindings(
-                                run.violations(),
-                                verdict.unknownMessages(),
-                                expected.anomalies(),
-                                verdict.guarantees()));
+                new RunFindings(
+                        run.violations(),
+                        Gaps.messages(verdict, expected, run.violations()),
+                        expected.anomalies(),
+                        verdict.guarantees()));
     }
 
     private static String messageOf(Verdict verdict) {
@@ -204,45 +194,47 @@ public record RunSummary(
         return status != Status.HARNESS_ERROR;
     }
 
-    public Category category() {
-        return hasOnlyUndecidedFindings() ? Category.UNKNOWN : categoryIfUndecidedFails();
+    /** Returns this run as one of a job's many items. */
+    public Item item() {
+        if (!hasVerdict()) {
+            return new Item.HarnessError(key + " could not be run");
+        }
+        // If a violation has no group, nothing can accept it.
+        List<ViolationGroup> groups = findings.cover(violations) ? findings.groups() : List.of();
+        List<RunItem.Finding> found = groups.stream()
+                .map(group -> new RunItem.Finding(
+                        group,
+                        standing(group),
+                        findings.attribution(group)
+                                .filter(answer -> answer.kind() == ReferenceAnswer.REGRESSION)
+                                .map(FindingAttribution::cause)))
+                .toList();
+        return new RunItem(
+                Optional.of(key.toString()),
+                Outcome.valueOf(status.name()),
+                expectation(),
+                found,
+                findings.gaps(),
+                guarantees());
     }
 
-    /** Returns whether the run would fail only for findings that a reference may have too. */
-    private boolean hasOnlyUndecidedFindings() {
-        return categoryIfUndecidedFails() == Category.FAILED
-                && (expected == Status.VALID || findings.groups().stream().anyMatch(findings::isExpected))
-                && findings.cover(
-                        violations,
-                        group -> findings.isKnown(group)
-                                || findings.isExpected(group)
-                                || findings.is(FindingAttribution.Kind.UNDECIDED, group));
+    /** Returns whether this run has passed. */
+    public Result result() {
+        return item().result();
     }
 
     /** Returns whether nothing but an unfinished comparison with a reference keeps the run from passing. */
-    public boolean isUndecided() {
-        return hasOnlyUndecidedFindings() && findings.undecided().isEmpty();
+    public boolean isPending() {
+        return result() == Result.PENDING;
     }
 
-    private Category categoryIfUndecidedFails() {
-        if (!hasVerdict()) {
-            return Category.HARNESS_ERROR;
-        }
-        if (status == Status.INVALID && expected == Status.INVALID) {
-            boolean accepted = findings.expectedAnomalies().isEmpty()
-                    || (findings.groups().stream().anyMatch(findings::isExpected)
-                            && findings.cover(
-                                    violations, group -> findings.isKnown(group) || findings.isExpected(group)));
-            if (!accepted) {
-                return Category.FAILED;
-            }
-            // Like known violations, expected ones do not hide what else went wrong, such as a failed heal.
-            return findings.undecided().isEmpty() ? Category.AS_EXPECTED : Category.UNKNOWN;
-        }
-        if (statusWithoutKnown() == expected) {
-            return Category.AS_EXPECTED;
-        }
-        return statusWithoutKnown() == Status.UNKNOWN ? Category.UNKNOWN : Category.FAILED;
+    /** Returns how one of this run's groups of violations counts. */
+    public Standing standing(ViolationGroup group) {
+        return findings.standing(group, expectation());
+    }
+
+    private ExpectedVerdict expectation() {
+        return new ExpectedVerdict(expected.json(), findings.expectedAnomalies());
     }
 
     /** Returns this result with the tickets of a baseline, in place of any that it had. */
@@ -252,22 +244,16 @@ public record RunSummary(
 
     /** Returns whether there are violations, and each of them matches the baseline or is pre-existing. */
     public boolean hasOnlyKnownFindings() {
-        return status == Status.INVALID && findings.cover(violations, findings::isKnown);
+        return status == Status.INVALID
+                && !findings.groups().isEmpty()
+                && findings.cover(violations)
+                && findings.groups().stream().allMatch(findings::isKnown);
     }
 
-    /** Returns the status that the run would have without its known violations. */
-    public Status statusWithoutKnown() {
-        if (!hasOnlyKnownFindings()) {
-            return status;
-        }
-        return findings.undecided().isEmpty() ? Status.VALID : Status.UNKNOWN;
-    }
-
-    /** Returns the violations that neither the baseline nor the scenario expects, and that are not pre-existing. */
+    /** Returns the violations that are new or pending. */
     public List<ViolationGroup> newFindings() {
-        boolean failed = categoryIfUndecidedFails() == Category.FAILED;
         return findings.groups().stream()
-                .filter(group -> failed && !findings.isKnown(group) && !findings.isExpected(group))
+                .filter(group -> status == Status.INVALID && !standing(group).isAccepted())
                 .toList();
     }
 
@@ -276,7 +262,7 @@ public record RunSummary(
         return newFindings().stream()
                 .min(Comparator.comparing(group -> findings.attribution(group)
                         .map(FindingAttribution::kind)
-                        .orElse(FindingAttribution.Kind.INCOMPARABLE)));
+                        .orElse(ReferenceAnswer.INCOMPARABLE)));
     }
 
     /** Returns the tickets of the known violations, sorted. */
@@ -294,16 +280,16 @@ public record RunSummary(
         String compared = findings.describeComparison();
         if (hasOnlyKnownFindings()) {
             String matches = tickets().isEmpty() ? "" : "matches " + String.join(", ", tickets());
-            return Stream.concat(Stream.of(matches, compared), findings.undecided().stream())
+            return Stream.concat(Stream.of(matches, compared), findings.gaps().stream())
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("; "));
         }
         if (!compared.isEmpty() && !newFindings().isEmpty()) {
-            return Stream.concat(Stream.of(compared, message), findings.undecided().stream())
+            return Stream.concat(Stream.of(compared, message), findings.gaps().stream())
                     .collect(Collectors.joining("; "));
         }
-        if (status == Status.INVALID && category() == Category.UNKNOWN) {
-            return String.join("; ", findings.undecided());
+        if (status == Status.INVALID && result() == Result.UNKNOWN) {
+            return String.join("; ", findings.gaps());
         }
         return newFindings().isEmpty()
                         || newFindings().size() == findings.groups().size()
@@ -313,9 +299,7 @@ public record RunSummary(
 
     /** Returns a text such as {@code invalid, expected valid: ...}. */
     public String reason() {
-        List<String> anomalies =
-                findings.expectedAnomalies().stream().map(AnomalySelector::json).toList();
-        return status.json() + ", expected " + (anomalies.isEmpty() ? expected.json() : String.join(" or ", anomalies))
+        return status.json() + ", expected " + expectation().describe()
                 + (headline().isEmpty() ? "" : ": " + headline());
     }
 

@@ -1,7 +1,8 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import java.nio.file.Path;
@@ -33,8 +34,9 @@ public final class CampaignHtml {
         CampaignPlan plan = report.plan();
         Map<String, Object> model = new HashMap<>();
         List<RunSummary> unexpected = report.unexpected();
-        model.putAll(badge(report.outcome(), report.results()));
-        model.put("description", report.headline());
+        Decision decision = report.decision();
+        model.putAll(badge(decision));
+        model.put("description", decision.sentence());
         model.put(
                 "facts",
                 List.of(
@@ -48,7 +50,7 @@ public final class CampaignHtml {
         model.put(
                 "rows",
                 ScenarioResults.of(report.results()).stream()
-                        .map(CampaignHtml::row)
+                        .map(results -> row(results, report))
                         .toList());
         model.put("findings", report.findings().sections());
         model.put("grid", CampaignTrend.grid(trend.all()));
@@ -58,8 +60,7 @@ public final class CampaignHtml {
                 runModels(
                         report,
                         report.results().stream()
-                                .filter(result ->
-                                        result.directory().isPresent() && result.category() == Category.AS_EXPECTED)));
+                                .filter(result -> result.directory().isPresent() && result.result() == Result.PASSED)));
         model.put("comparisons", report.comparison().stream().toList());
         // The first part of the settings is the target, which has its own column.
         List<Map<String, Object>> settings = new ArrayList<>();
@@ -67,23 +68,24 @@ public final class CampaignHtml {
                 .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
         model.put("settings", settings);
         model.put("tested", TestedSummary.of(report.results()));
-        return HtmlTemplates.render("campaign", report.outcome() + ": " + report.headline(), model);
+        return HtmlTemplates.render("campaign", decision.label() + ": " + decision.sentence(), model);
     }
 
-    /** Returns the text and the colour of an outcome. */
-    private static Map<String, Object> badge(CampaignOutcome outcome, List<RunSummary> results) {
-        String tone = switch (outcome) {
-            case PASSED ->
-                HtmlTemplates.tone(
-                        "valid", new GuaranteeSummary(results).damage().isPresent());
+    /** Returns the text and the colour of a decision. */
+    private static Map<String, Object> badge(Decision decision) {
+        String tone = switch (decision.result()) {
+            case PASSED -> HtmlTemplates.tone("valid", decision.damaged());
             case FAILED -> "failed";
-            case UNDECIDED, UNKNOWN, ERROR -> "unknown";
+            case PENDING, UNKNOWN, ERROR -> "unknown";
         };
-        return new HashMap<>(Map.of("outcome", outcome, "tone", tone));
+        return new HashMap<>(Map.of("outcome", decision.label(), "tone", tone));
     }
 
-    private static Map<String, Object> row(ScenarioResults results) {
-        Map<String, Object> row = badge(CampaignOutcome.of(results.results(), true), results.results());
+    private static Map<String, Object> row(ScenarioResults results, CampaignReport report) {
+        Map<String, Object> row =
+                badge(Decision.of(ScenarioResults.of(results.scenario(), report.counted()).results().stream()
+                        .map(RunSummary::item)
+                        .toList()));
         row.put("damage", new GuaranteeSummary(results.results()).damage().orElse(""));
         row.put("results", results);
         return row;
@@ -98,7 +100,7 @@ public final class CampaignHtml {
                 .map(Path::of)
                 .map(file -> FileLink.to(file, file.getFileName().toString()))
                 .toList();
-        String tone = result.category() == Category.FAILED ? "failed" : "unknown";
+        String tone = result.result() == Result.FAILED ? "failed" : "unknown";
         return Map.of("result", result, "tone", tone, "command", report.plan().command(result.key()), "files", files);
     }
 }

@@ -1,24 +1,24 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.FindingAttribution;
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param shortfalls the reasons, other than missing runs, why the work cannot pass even if no result fails
  * @param comparison the comparison with an earlier campaign, if one was requested
  * @param baseline the known findings that were applied to the results
+ * @param episodes for a hunt, the number of episodes that have run, with or without a saved result
  */
 public record CampaignReport(
         Instant at,
@@ -43,8 +44,8 @@ public record CampaignReport(
         List<String> remarks,
         List<String> shortfalls,
         Optional<Comparison> comparison,
-        Baseline baseline) {
-
+        Baseline baseline,
+        OptionalInt episodes) {
     private static final int MAX_NAMED_RUNS = 10;
 
     public CampaignReport {
@@ -80,91 +81,57 @@ public record CampaignReport(
                 notShown(file.latest(), Set.copyOf(plan.keys())),
                 List.of(),
                 Optional.empty(),
-                Baseline.NONE);
+                Baseline.NONE,
+                OptionalInt.empty());
     }
 
     public CampaignReport withPlan(CampaignPlan plan) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, episodes);
     }
 
     public CampaignReport withBaseline(Baseline baseline) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, episodes);
     }
 
-    /** Returns the worst outcome of the results. A missing run, or a shortfall, counts as unknown. */
-    public CampaignOutcome outcome() {
-        return CampaignOutcome.of(results, results.size() >= plan.entries().size() && shortfalls.isEmpty());
+    /** Returns a copy whose results are generated episodes, of which this many have run. */
+    public CampaignReport asEpisodes(int executed) {
+        return new CampaignReport(
+                at, plan, results, files, remarks, shortfalls, comparison, baseline, OptionalInt.of(executed));
     }
 
-    /**
-     * Returns what follows the outcome in the first line: why it has not passed, the {@link #damage}, and the numbers
-     * of runs.
-     */
-    public String headline() {
-        return Stream.of(reason(), damage(), Optional.of(counts()))
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining("; "));
-    }
-
-    private Optional<String> reason() {
-        CampaignOutcome outcome = outcome();
-        if (outcome == CampaignOutcome.PASSED) {
-            return Optional.empty();
-        } else if (outcome == CampaignOutcome.UNDECIDED) {
-            return Optional.of("the reference may or may not have " + causes(Kind.UNDECIDED));
-        } else if (!causes(Kind.REGRESSION).isEmpty()) {
-            return Optional.of("regression: " + causes(Kind.REGRESSION));
+    /** Returns the result and the first line. The items are the planned runs, and the shortfalls. */
+    public Decision decision() {
+        List<Item> items = new ArrayList<>(sample().map(List::<Item>of).orElseGet(this::runs));
+        shortfalls.forEach(reason -> items.add(new Item.Untested(reason)));
+        int planned = plan.entries().size();
+        if (results.size() < planned) {
+            items.add(new Item.Untested((planned - results.size()) + " of " + GuaranteeText.counted(planned, "run")
+                    + " did not take place"));
         }
-        return unexpected().stream()
-                .filter(result -> CampaignOutcome.of(List.of(result), true) == outcome)
-                .findFirst()
-                .map(result -> result.key() + " " + reasonOf(result))
-                .or(() -> shortfalls.stream().findFirst())
-                .or(() -> Optional.of("not all runs are done"));
+        return Decision.of(items);
     }
 
-    private static String reasonOf(RunSummary result) {
-        if (result.category() != Category.FAILED) {
-            return result.hasVerdict() ? "has an unknown verdict" : "could not be run";
-        }
-        return result.leadingFinding()
-                .map(finding -> "has " + finding.describe())
-                .orElse("is " + result.status().json() + ", which was not expected");
+    private List<Item> runs() {
+        return results.stream().map(RunSummary::item).toList();
     }
 
-    /** Names the causes with one result of the comparison; empty if there is none. */
-    private String causes(Kind kind) {
-        List<String> causes = results.stream()
-                .flatMap(result ->
-                        result.newFindings().stream().flatMap(group -> result.findings().attribution(group).stream()))
-                .filter(found -> found.kind() == kind)
-                .map(FindingAttribution::cause)
-                .distinct()
+    private Optional<Item.Sample> sample() {
+        return episodes.stream()
+                .mapToObj(executed -> new Item.Sample(runs(), executed))
+                .findFirst();
+    }
+
+    /** Returns the results that count: all, unless they are episodes of which enough were judged. */
+    public List<RunSummary> counted() {
+        boolean enough = sample().filter(Item.Sample::hasEnough).isPresent();
+        return results.stream()
+                .filter(result -> !enough || Item.Sample.isJudged(result.item()))
                 .toList();
-        return causes.stream().limit(1).collect(Collectors.joining())
-                + (causes.size() > 1 ? " (and " + GuaranteeText.counted(causes.size() - 1, "more cause") + ")" : "");
     }
 
-    /** Says how many records are lost or undecided, and whether there are allowed duplicates. Such a pass is amber. */
+    /** Says how many records are lost or undecided, and whether there are allowed duplicates. */
     public Optional<String> damage() {
         return new GuaranteeSummary(results).damage();
-    }
-
-    /** Returns a text such as {@code 5 runs: 4 as expected, 1 failed}. */
-    private String counts() {
-        String counts = results.stream()
-                .sorted(Comparator.comparing(RunSummary::category))
-                .collect(Collectors.groupingBy(
-                        result -> result.isUndecided()
-                                ? "undecided"
-                                : result.category().describe(),
-                        LinkedHashMap::new,
-                        Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(entry -> entry.getValue() + " " + entry.getKey())
-                .collect(Collectors.joining(", "));
-        return counts.isEmpty() ? "no results" : results.size() + (results.size() == 1 ? " run: " : " runs: ") + counts;
     }
 
     /** Returns the findings as new, known and no longer seen. */
@@ -174,13 +141,13 @@ public record CampaignReport(
     }
 
     public CampaignReport withRemarks(List<String> remarks) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline);
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, episodes);
     }
 
     public CampaignReport withShortfalls(List<String> more) {
         List<String> all =
                 Stream.concat(shortfalls.stream(), more.stream()).distinct().toList();
-        return new CampaignReport(at, plan, results, files, remarks, all, comparison, baseline);
+        return new CampaignReport(at, plan, results, files, remarks, all, comparison, baseline, episodes);
     }
 
     /** Returns the remarks, followed by the shortfalls. */
@@ -190,22 +157,23 @@ public record CampaignReport(
     }
 
     public CampaignReport withComparison(Comparison comparison) {
-        return new CampaignReport(at, plan, results, files, remarks, shortfalls, Optional.of(comparison), baseline);
+        return new CampaignReport(
+                at, plan, results, files, remarks, shortfalls, Optional.of(comparison), baseline, episodes);
     }
 
     /**
-     * Returns one line per category for the unexpected results that are not in the plan. Without these lines, rerunning
+     * Returns one line per result for the unexpected results that are not in the plan. Without these lines, rerunning
      * one seed in a nightly directory would remove the night's other failures from the report.
      */
     static List<String> notShown(List<RunSummary> all, Set<RunKey> shown) {
         List<String> lines = new ArrayList<>();
-        for (Category category : List.of(Category.FAILED, Category.UNKNOWN, Category.HARNESS_ERROR)) {
+        for (Result severity : List.of(Result.FAILED, Result.ERROR, Result.UNKNOWN, Result.PENDING)) {
             List<String> keys = all.stream()
-                    .filter(result -> result.category() == category && !shown.contains(result.key()))
+                    .filter(result -> result.result() == severity && !shown.contains(result.key()))
                     .map(result -> result.key().toString())
                     .toList();
             if (!keys.isEmpty()) {
-                lines.add("not shown: " + keys.size() + " " + category.describe()
+                lines.add("not shown: " + keys.size() + " " + severity.json()
                         + (keys.size() == 1 ? " run" : " runs") + " of other seeds or scenarios in this directory: "
                         + keys.stream().limit(MAX_NAMED_RUNS).collect(Collectors.joining(", "))
                         + (keys.size() > MAX_NAMED_RUNS ? " and " + (keys.size() - MAX_NAMED_RUNS) + " more" : ""));
@@ -214,11 +182,11 @@ public record CampaignReport(
         return lines;
     }
 
-    /** Returns the results that did not end as expected, failures first. */
+    /** Returns the results that count and have not passed, the worst first. */
     public List<RunSummary> unexpected() {
-        return results.stream()
-                .filter(result -> result.category() != Category.AS_EXPECTED)
-                .sorted(Comparator.comparing(RunSummary::isUndecided).thenComparing(RunSummary::category))
+        return counted().stream()
+                .filter(result -> result.result() != Result.PASSED)
+                .sorted(Comparator.comparing(RunSummary::result).reversed())
                 .toList();
     }
 
@@ -264,10 +232,10 @@ public record CampaignReport(
                     Locale.ROOT,
                     format,
                     escape.apply(row.scenario()),
-                    row.count(Category.AS_EXPECTED),
-                    row.count(Category.FAILED),
-                    row.count(Category.UNKNOWN),
-                    row.count(Category.HARNESS_ERROR),
+                    row.count(Result.PASSED),
+                    row.count(Result.FAILED),
+                    row.unknown(),
+                    row.count(Result.ERROR),
                     row.failures(),
                     row.anomalies()));
         }

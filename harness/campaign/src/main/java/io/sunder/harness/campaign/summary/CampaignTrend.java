@@ -2,8 +2,9 @@ package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.report.HtmlTemplates;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,8 +38,9 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
      *
      * @param at the time of the campaign's first summary
      * @param unknown the number of unknown verdicts and harness errors
+     * @param lossy how many of the {@code ok} runs have lost acknowledged records
      */
-    public record TrendEntry(Instant at, String scenario, int ok, int failed, int unknown) {
+    public record TrendEntry(Instant at, String scenario, int ok, int failed, int unknown, int lossy) {
 
         public TrendEntry {
             // Not every instant has a date.
@@ -92,9 +94,10 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
                         .map(row -> new TrendEntry(
                                 at,
                                 row.scenario(),
-                                row.count(Category.AS_EXPECTED),
-                                row.count(Category.FAILED),
-                                row.count(Category.UNKNOWN) + row.count(Category.HARNESS_ERROR)))
+                                row.count(Result.PASSED),
+                                row.count(Result.FAILED),
+                                row.unknown() + row.count(Result.ERROR),
+                                row.passedWithLoss()))
                         .toList());
     }
 
@@ -140,6 +143,10 @@ public record CampaignTrend(List<TrendEntry> earlier, List<TrendEntry> own) {
             }
             if (unknown > 0) {
                 return new GridCell("unknown", unknown + " of " + all + " unknown");
+            }
+            int lossy = entries.stream().mapToInt(TrendEntry::lossy).sum();
+            if (lossy > 0) {
+                return new GridCell(HtmlTemplates.tone("valid", true), lossy + " of " + all + " lost records");
             }
             return new GridCell(all == 0 ? "faint" : "valid", all == 0 ? "not run" : all + " ok");
         }

@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.decision.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,11 +20,10 @@ import java.util.stream.Stream;
  */
 public record Comparison(
         String with, List<ComparisonRow> rows, List<String> otherSettings, Set<String> earlierTickets) {
-    private static final double SIGNIFICANCE_LEVEL = 0.05;
 
     private static final String MARKDOWN_HEADING = """
-            | scenario | | before | now | p | |
-            |---|---|---|---|---|---|
+            | scenario | | before | now | not found before |
+            |---|---|---|---|---|
             """;
 
     public Comparison {
@@ -45,16 +44,7 @@ public record Comparison(
             newAnomalies = List.copyOf(newAnomalies);
         }
 
-        /** Returns the p-value of the difference (Fisher's exact test, two-sided) with three decimals. */
-        public String p() {
-            return String.format(Locale.ROOT, "%.3f", earlier.pDifferent(now));
-        }
-
-        boolean isSignificant() {
-            return earlier.pDifferent(now) < SIGNIFICANCE_LEVEL;
-        }
-
-        /** Returns the kind of change, such as {@code new}, {@code fixed} or {@code still failing}. */
+        /** Returns the kind of change, such as {@code new}, {@code not seen} or {@code still failing}. */
         public String change() {
             if (now.runs() == 0) {
                 return "no verdict now";
@@ -62,35 +52,29 @@ public record Comparison(
             if (earlier.hits() == 0) {
                 return "new";
             }
-            if (now.hits() > 0) {
-                return "still failing";
-            }
-            return isSignificant() ? "fixed" : "perhaps fixed";
+            return now.hits() > 0 ? "still failing" : "not seen";
         }
 
-        /** States whether the difference is significant, and which anomalies are new. */
-        public String assessment() {
-            String significance = isSignificant() ? "significant" : "not significant";
-            return (earlier.runs() == 0 || now.runs() == 0 ? "nothing to compare with" : significance)
-                    + (newAnomalies.isEmpty() ? "" : "; not found before: " + String.join(", ", newAnomalies));
+        /** Returns the {@link #newAnomalies}, separated by commas. */
+        public String anomalies() {
+            return String.join(", ", newAnomalies);
         }
 
         String text() {
             return String.format(
                     Locale.ROOT,
-                    "%-15s %s: %d of %d before, %d of %d now; p = %s, %s",
+                    "%-15s %s: %d of %d before, %d of %d now%s",
                     change(),
                     scenario,
                     earlier.hits(),
                     earlier.runs(),
                     now.hits(),
                     now.runs(),
-                    p(),
-                    assessment());
+                    newAnomalies.isEmpty() ? "" : "; not found before: " + anomalies());
         }
 
         String markdown() {
-            return Stream.of(scenario.replace("|", "\\|"), change(), earlier, now, p(), assessment())
+            return Stream.of(scenario.replace("|", "\\|"), change(), earlier, now, anomalies())
                     .map(String::valueOf)
                     .collect(Collectors.joining(" | ", "| ", " |\n"));
         }
@@ -100,7 +84,7 @@ public record Comparison(
     public static Comparison of(
             String with, List<RunSummary> earlier, List<RunSummary> now, List<String> otherSettings) {
         List<ComparisonRow> rows = Stream.concat(earlier.stream(), now.stream())
-                .filter(result -> result.category() == Category.FAILED)
+                .filter(result -> result.result() == Result.FAILED)
                 .map(result -> result.key().scenario())
                 .distinct()
                 .sorted()

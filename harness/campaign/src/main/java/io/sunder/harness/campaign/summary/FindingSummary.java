@@ -1,9 +1,10 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The findings of some results in sections: regressions, undecided, new, allowed, pre-existing, known, no longer seen,
+ * The findings of some results in sections: regressions, pending, new, allowed, presumed, pre-existing, known, no longer seen,
  * and what was not checked. A section without lines is omitted.
  *
  * @param sections the template {@code campaign.html} reads them
@@ -68,12 +69,25 @@ public record FindingSummary(List<FindingSection> sections) {
                 .toList();
         GuaranteeSummary guarantees = new GuaranteeSummary(results);
         return new FindingSummary(Stream.of(
-                        section("regression", "Regressions", compared(results, Kind.REGRESSION)),
-                        section("new", "Findings that the reference cannot run", compared(results, Kind.INCOMPARABLE)),
-                        section("undecided", "Findings that may be regressions", compared(results, Kind.UNDECIDED)),
+                        section("regression", "Regressions", compared(results, ReferenceAnswer.REGRESSION)),
+                        section(
+                                "new",
+                                "Findings that the reference cannot run",
+                                compared(results, ReferenceAnswer.INCOMPARABLE)),
+                        section(
+                                "pending",
+                                "Findings that may be regressions",
+                                compared(results, ReferenceAnswer.PENDING)),
                         section("new", "New findings", fresh.values().stream().map(all -> describeNew(all, baseline))),
                         section("allowed", "Allowed losses and duplicates", guarantees.allowed()),
-                        section("pre-existing", "Pre-existing findings", compared(results, Kind.PRE_EXISTING)),
+                        section(
+                                "presumed",
+                                "Findings that are presumed to be old",
+                                compared(results, ReferenceAnswer.PRESUMED)),
+                        section(
+                                "pre-existing",
+                                "Pre-existing findings",
+                                compared(results, ReferenceAnswer.PRE_EXISTING)),
                         section(
                                 "known",
                                 "Known findings",
@@ -90,14 +104,14 @@ public record FindingSummary(List<FindingSection> sections) {
     }
 
     /** Returns a line for the findings that have the same cause and evidence. */
-    private static Stream<String> compared(List<RunSummary> results, Kind kind) {
+    private static Stream<String> compared(List<RunSummary> results, ReferenceAnswer kind) {
         Map<String, List<Sighting>> byEvidence = new LinkedHashMap<>();
         for (RunSummary result : results) {
             for (ViolationGroup group : result.findings().groups()) {
                 result.findings()
                         .attribution(group)
-                        .filter(found -> found.kind() == kind
-                                && !(group.isKnown() && result.findings().isKnown(group)))
+                        .filter(found ->
+                                found.kind() == kind && !(group.isKnown() && result.standing(group) == Standing.KNOWN))
                         .ifPresent(found -> byEvidence
                                 .computeIfAbsent(found.cause() + ": " + found.evidence(), unused -> new ArrayList<>())
                                 .add(new Sighting(result, group)));

@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +24,8 @@ public final class GitHubNotes {
             return List.of();
         }
         return results.stream()
-                .filter(result -> result.category() != Category.AS_EXPECTED)
-                .map(result -> (result.category() == Category.FAILED ? "::error" : "::warning") + " title="
+                .filter(result -> result.result() != Result.PASSED)
+                .map(result -> (result.result() == Result.FAILED ? "::error" : "::warning") + " title="
                         + escapeProperty("sunder: " + result.key()) + "::" + escapeData(result.reason()))
                 .toList();
     }
@@ -46,10 +46,11 @@ public final class GitHubNotes {
     }
 
     private static String markdown(CampaignReport report) {
-        StringBuilder text = new StringBuilder("## Sunder campaign\n\n"
-                + report.damage()
-                        .map(damage -> "> [!WARNING]\n> " + damage + "\n\n")
-                        .orElse("") + report.markdownTable() + "\n\n");
+        StringBuilder text = new StringBuilder(
+                "## Sunder campaign\n\n" + report.decision().firstLine().indent(4) + "\n"
+                        + report.damage()
+                                .map(damage -> "> [!WARNING]\n> " + damage + "\n\n")
+                                .orElse("") + report.markdownTable() + "\n\n");
         text.append(report.findings().markdown());
         List<RunSummary> unexpected = report.unexpected();
         // Markdown renders indented lines as code, so they need no escaping.

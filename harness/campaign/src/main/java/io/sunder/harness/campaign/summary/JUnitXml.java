@@ -1,9 +1,11 @@
 package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Result;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +38,7 @@ public final class JUnitXml {
             if (unexpected.isEmpty()) {
                 return notRun > 0 ? "skipped" : "";
             }
-            return unexpected.get(0).category() == Category.FAILED ? "failure" : "error";
+            return unexpected.get(0).result() == Result.FAILED ? "failure" : "error";
         }
     }
 
@@ -62,10 +64,15 @@ public final class JUnitXml {
                 .distinct()
                 .map(name -> ScenarioTest.of(name, report))
                 .toList();
-        List<String> elements = Stream.concat(
-                        tests.stream().map(ScenarioTest::element),
-                        report.shortfalls().stream().limit(1).map(reason -> "error"))
-                .toList();
+        List<String> elements =
+                new ArrayList<>(tests.stream().map(ScenarioTest::element).toList());
+        // CI servers count a skipped test as passed.
+        Decision decision = report.decision();
+        boolean incomplete = decision.result() != Result.PASSED
+                && (!report.shortfalls().isEmpty() || report.unexpected().isEmpty());
+        if (incomplete) {
+            elements.add("error");
+        }
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", "sunder campaign");
         xml.writeAttribute("tests", Integer.toString(elements.size()));
@@ -76,8 +83,8 @@ public final class JUnitXml {
         for (ScenarioTest test : tests) {
             writeTestCase(xml, test, report);
         }
-        if (!report.shortfalls().isEmpty()) {
-            writeShortfalls(xml, report.shortfalls());
+        if (incomplete) {
+            writeShortfalls(xml, report.shortfalls().isEmpty() ? List.of(decision.sentence()) : report.shortfalls());
         }
         xml.writeCharacters("\n");
         xml.writeEndElement();

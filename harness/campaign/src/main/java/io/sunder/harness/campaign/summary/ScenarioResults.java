@@ -2,11 +2,10 @@ package io.sunder.harness.campaign.summary;
 
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
+import io.sunder.harness.decision.Result;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The results of one scenario in a campaign. The template {@code campaign.html} calls its public methods. */
 record ScenarioResults(String scenario, List<RunSummary> results) {
@@ -28,19 +27,32 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
                         .toList());
     }
 
-    int count(Category category) {
+    int count(Result wanted) {
         return (int)
-                results.stream().filter(result -> result.category() == category).count();
+                results.stream().filter(result -> result.result() == wanted).count();
     }
 
-    /** Returns the number of results in each category, in the order of {@link Category}. */
+    /** Returns the number of results that are unknown or pending. */
+    int unknown() {
+        return count(Result.UNKNOWN) + count(Result.PENDING);
+    }
+
+    /** Returns the numbers of passed, failed and unknown results, and of harness errors. */
     public List<Integer> counts() {
-        return Stream.of(Category.values()).map(this::count).toList();
+        return List.of(count(Result.PASSED), count(Result.FAILED), unknown(), count(Result.ERROR));
+    }
+
+    /** Returns the number of runs that have passed, but have lost acknowledged records. */
+    int passedWithLoss() {
+        return (int) results.stream()
+                .filter(result -> result.result() == Result.PASSED
+                        && result.guarantees().records().lost() > 0)
+                .count();
     }
 
     /** Returns the failures among the runs that ended as expected or failed. */
     public Proportion failures() {
-        return new Proportion(count(Category.FAILED), count(Category.FAILED) + count(Category.AS_EXPECTED));
+        return new Proportion(count(Result.FAILED), count(Result.FAILED) + count(Result.PASSED));
     }
 
     /** Returns the violations of all runs as a text such as {@code lost-write 12, duplicate 1}. */
@@ -53,7 +65,7 @@ record ScenarioResults(String scenario, List<RunSummary> results) {
     /** Returns the names of the anomalies in the failed runs, sorted. */
     List<String> failedAnomalies() {
         return results.stream()
-                .filter(result -> result.category() == Category.FAILED)
+                .filter(result -> result.result() == Result.FAILED)
                 .flatMap(result -> result.violations().keySet().stream())
                 .distinct()
                 .sorted()

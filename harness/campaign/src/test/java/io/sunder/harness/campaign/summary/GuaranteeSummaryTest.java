@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.decision.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class GuaranteeSummaryTest {
     private Path directory;
 
     @Test
-    void undecidedRecordsAreInTheFirstLine() throws IOException {
+    void undecidedRecordsAreDamage() throws IOException {
         Path history = Files.writeString(directory.resolve("history.jsonl"), """
                 {"format":"sunder-history/1"}
                 {"index":0,"time":0,"process":1,"type":"invoke","f":"send","value":[["send","a-0",1]]}
@@ -41,14 +42,15 @@ class GuaranteeSummaryTest {
         CampaignReport report =
                 CampaignReport.of(new CampaignPlan(cases, "1..2", Map.of(), List.of()), file, new RunStore(directory));
 
-        assertThat(report.outcome()).isEqualTo(CampaignOutcome.PASSED);
-        assertThat(report.headline()).startsWith(LOSS);
+        assertThat(report.decision().result()).isEqualTo(Result.PASSED);
+        assertThat(report.decision().firstLine())
+                .isEqualTo("ALLOWED  only allowed losses: 2 acknowledged records in 2 of 2 runs");
         for (String document : List.of(JUnitXml.of(report), CampaignHtml.of(report, CampaignTrend.EMPTY))) {
             assertThat(document.replace("&#x3D;", "=").replace("&#61;", "="))
                     .contains(LOSS, "replication checked in 0 of 2 runs; the invariants could not be checked");
         }
         assertThat(CampaignHtml.of(report, CampaignTrend.EMPTY))
-                .containsSubsequence("<main>", "data-tone=\"allowed\"", "<h1>PASSED");
+                .containsSubsequence("<main>", "data-tone=\"allowed\"", "<h1>ALLOWED");
         assertThat(directory.resolve("results.jsonl")).content().contains("\"lost\":1", "\"allowed-by\":[\"acks=1\"]");
     }
 }

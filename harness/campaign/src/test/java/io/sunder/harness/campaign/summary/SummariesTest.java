@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,8 @@ class SummariesTest {
                 List.of("not shown: 1 failed run"),
                 List.of(),
                 comparison,
-                Baseline.NONE);
+                Baseline.NONE,
+                OptionalInt.empty());
     }
 
     @Test
@@ -98,7 +100,8 @@ class SummariesTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Baseline.NONE);
+                Baseline.NONE,
+                OptionalInt.empty());
     }
 
     private static void assertDescribesTheFailure(String text) {
@@ -125,9 +128,7 @@ class SummariesTest {
     @Test
     void theHtmlShowsTheSettingsAndHowToRepeatAFailure() {
         String html = html(report(Optional.empty()));
-        assertTrue(
-                html.matches("(?s).*<h1>FAILED &mdash; \\S+ seed \\d is invalid, which was not expected; 5 runs: .*"),
-                html);
+        assertTrue(html.matches("(?s).*<h1>FAILED &mdash; \\S+ seed \\d is invalid</h1>.*"), html);
         assertTrue(html.contains("not shown: 1 failed run"), html);
         assertTrue(html.contains("<li>2026-12-04 22:00 UTC</li><li>seeds 1..6</li>"), html);
         assertTrue(
@@ -153,15 +154,14 @@ class SummariesTest {
         assertEquals(
                 List.of(
                         "compared with <nightly>",
-                        "  new             quickstart: 0 of 1 before, 1 of 2 now; p = 1.000, not significant;"
-                                + " not found before: lost-write",
+                        "  new             quickstart: 0 of 1 before, 1 of 2 now; not found before: lost-write",
                         "  other settings (now <x>): quickstart"),
                 comparison.text().lines().toList());
         String html = html(report(Optional.of(comparison)));
         assertTrue(html.contains("<h2>Compared with &lt;nightly&gt;</h2>"), html);
         assertTrue(html.contains("<tr><td>quickstart</td><td>new</td>"), html);
         assertTrue(html.contains("<p>other settings (now &lt;x&gt;): quickstart</p>"), html);
-        assertTrue(html.contains("<td class=\"n\">1.000</td><td>not significant; not found"), html);
+        assertTrue(html.contains("<td>lost-write</td></tr>"), html);
         assertEquals(1, comparison.rows().size(), "the control did not fail");
         Path summary = folder.resolve("summary.md");
         GitHubNotes.summarize(report(Optional.of(comparison)), Map.of("GITHUB_STEP_SUMMARY", summary.toString()));

@@ -7,6 +7,7 @@ import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Verbosity;
@@ -138,7 +139,7 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             Verdict verdict = verdict(source);
             print(verdict, name);
-            return ExitCode.of(verdict.outcome());
+            return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
         } catch (IOException e) {

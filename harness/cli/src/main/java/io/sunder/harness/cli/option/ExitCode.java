@@ -1,6 +1,7 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console.Colour;
@@ -26,6 +27,15 @@ public final class ExitCode {
     public static final int HARNESS = 255;
 
     private ExitCode() {}
+
+    public static int of(Decision decision) {
+        return switch (decision.result()) {
+            case PASSED -> VALID;
+            case FAILED -> INVALID;
+            case PENDING, UNKNOWN -> UNKNOWN;
+            case ERROR -> HARNESS;
+        };
+    }
 
     /** Starts the summary of a command with many runs, given the command's words for the codes 0 and 1. */
     public static TerminalSummary summary(int code, String valid, String invalid, String description) {

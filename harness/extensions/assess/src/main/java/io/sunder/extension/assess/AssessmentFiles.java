@@ -5,7 +5,6 @@ import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignHtml;
-import io.sunder.harness.campaign.summary.CampaignOutcome;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
@@ -21,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -122,11 +122,12 @@ final class AssessmentFiles {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                Baseline.NONE);
+                Baseline.NONE,
+                OptionalInt.empty());
     }
 
     private static String html(AssessmentReport report) {
-        CampaignOutcome outcome = asCampaign(report).outcome();
+        String outcome = asCampaign(report).decision().label();
         Map<String, Object> model = new HashMap<>();
         model.put("outcome", outcome);
         model.put("tone", tone(report.status(), report.hasDamage()));

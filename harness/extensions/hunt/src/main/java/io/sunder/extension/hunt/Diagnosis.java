@@ -7,6 +7,8 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
@@ -45,7 +47,8 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
         if (verdict.unknown().stream().anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY)) {
             return new Diagnosis(verdict, result, Optional.of(NEVER_READY));
         }
-        if (!isInconclusive(verdict) || endedWithExit(verdict)) {
+        List<UnknownReason> gaps = Gaps.unexplained(verdict.unknown(), run.violations());
+        if (gaps.stream().allMatch(reason -> reason.category() == UnknownReason.Category.VACUOUS)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
             result = result.withFindings(
                     new RunFindings(result.findings().groups(), List.of(), Set.of(), verdict.guarantees()));
@@ -58,7 +61,7 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
 
     /** Returns whether only known violations were found, and nothing else is wrong. */
     boolean known() {
-        return result.hasOnlyKnownFindings() && result.category() == RunSummary.Category.AS_EXPECTED;
+        return result.hasOnlyKnownFindings() && result.result() == Result.PASSED;
     }
 
     /** Returns whether there are faults to shrink. A cluster that never became ready has seen none. */
@@ -76,20 +79,6 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
         return verdict.unknown().stream().anyMatch(reason -> reason.category() != UnknownReason.Category.VACUOUS);
     }
 
-    /**
-     * Returns whether the exit of a node is all that kept the final read from starting. The checker gives a further
-     * reason for each partition whose stall that node does not explain.
-     */
-    private static boolean endedWithExit(Verdict verdict) {
-        List<UnknownReason.Kind> reasons = verdict.unknown().stream()
-                .map(UnknownReason::kind)
-                .filter(kind ->
-                        kind.category() != UnknownReason.Category.VACUOUS && kind != UnknownReason.Kind.UNREAD_RECORDS)
-                .toList();
-        return reasons.equals(List.of(UnknownReason.Kind.NO_FINAL_READ))
-                && verdict.count(AnomalyKind.NODE_EXIT, AnomalyKind.AnomalyClass.VIOLATION) > 0;
-    }
-
     /** Returns whether a run with this verdict may have left its cluster unfit for another. */
     static boolean mayHaveBrokenCluster(Verdict verdict) {
         return isInconclusive(verdict)
@@ -101,10 +90,10 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
         if (!result.newFindings().isEmpty()) {
             return Optional.of(name(FindingCause.origin(result.newFindings().get(0), result.newFindings()), verdict));
         }
-        if (!result.liveness().recovered() && !endedWithExit(verdict)) {
+        if (!result.liveness().recovered()) {
             return Optional.of(Symptom.NO_RECOVERY.toString());
         }
-        return result.hasOnlyKnownFindings() && (!isInconclusive(verdict) || endedWithExit(verdict))
+        return result.hasOnlyKnownFindings() && result.result() == Result.PASSED
                 ? Optional.of(knownBugs(result))
                 : Optional.empty();
     }

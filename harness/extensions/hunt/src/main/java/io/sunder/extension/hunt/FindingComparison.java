@@ -9,8 +9,8 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Category;
 import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
@@ -141,7 +141,7 @@ final class FindingComparison implements ComparedJob {
     public void compared(RunSummary result) {
         hunt.judged(result);
         hunt.showCompared(result);
-        if (result.category() == Category.FAILED && result.directory().isPresent() && drawn.remove(result.key())) {
+        if (result.result() == Result.FAILED && result.directory().isPresent() && drawn.remove(result.key())) {
             failed.add(result);
         }
     }

@@ -15,6 +15,8 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -251,9 +253,8 @@ public final class Hunt implements AutoCloseable {
             return List.of("the hunt was stopped before its budget was used up");
         }
         boolean resumed = executedNow < savedResults + vacuous;
-        return resumed
-                ? HuntState.tooFewVerdicts(verdictsNow, executedNow, "this call").stream()
-                        .toList()
+        return resumed && !Item.Sample.isEnough(verdictsNow, executedNow)
+                ? List.of("only " + verdictsNow + " of the " + executedNow + " episodes of this call reached a verdict")
                 : List.of();
     }
 
@@ -265,14 +266,14 @@ public final class Hunt implements AutoCloseable {
 
     /** Notes the result of an episode that is complete, apart from shrinking. */
     void judged(RunSummary result) {
-        if (result.category() == RunSummary.Category.FAILED) {
+        if (result.result() == Result.FAILED) {
             foundViolation = true;
         }
     }
 
     /** Returns whether a compared episode has failed, and is the first that has failed for its cause. */
     synchronized boolean claimShrinking(RunSummary compared) {
-        return compared.category() == RunSummary.Category.FAILED
+        return compared.result() == Result.FAILED
                 && shrunk.add(compared.findings().attributions().get(0).cause());
     }
 
@@ -380,7 +381,7 @@ public final class Hunt implements AutoCloseable {
         numbers.add(result.key().seed());
         if (numbers.size() == 1) {
             directory.results().add(result);
-            Colour colour = diagnosis.known() ? Colour.PLAIN : result.isUndecided() ? Colour.YELLOW : Colour.RED;
+            Colour colour = diagnosis.known() ? Colour.PLAIN : result.isPending() ? Colour.YELLOW : Colour.RED;
             console.print(colour.of("found      " + symptom + " in episode "
                     + result.key().seed() + ", at " + Console.clock(budget.elapsed()) + ": " + result.headline()));
             return diagnosis.known() ? Disposition.KEEP : Disposition.NEW_FINDING;
@@ -448,7 +449,7 @@ public final class Hunt implements AutoCloseable {
 
     /** Prints the answers of the comparison with the reference for an episode. */
     void showCompared(RunSummary result) {
-        Colour colour = result.category() == RunSummary.Category.FAILED ? Colour.RED : Colour.PLAIN;
+        Colour colour = result.result() == Result.FAILED ? Colour.RED : Colour.PLAIN;
         console.print(colour.of("compared   episode " + result.key().seed() + ", at " + Console.clock(budget.elapsed())
                 + ": " + result.findings().describeComparison()));
     }

@@ -8,7 +8,6 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.CampaignOutput;
 import io.sunder.harness.cli.Subcommand;
 import io.sunder.harness.cli.option.Converters.NameValue;
-import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.ScenarioOverrides;
@@ -57,8 +56,8 @@ import picocli.CommandLine.Parameters;
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",
             "",
-            "Exit code: 1 for a new violation, else 255 for a harness error, else 2 if a cluster did not recover, the hunt was",
-            "stopped, fewer than half of the episodes reached a verdict, or a comparison with the reference is undecided, else 0."
+            "Exit code: 1 for a new violation; else 2 if a cluster did not recover, the hunt was stopped, a finding is pending,",
+            "or fewer than nine tenths of the episodes reached a verdict (255 if the harness then failed in one); else 0."
         })
 public final class HuntCommand implements Callable<Integer>, Subcommand {
     /** In this time, a worker with the optimizing compiler has made up for its slower start. */
@@ -213,7 +212,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
     private int hunt(HuntSettings settings, Console console) throws InterruptedException {
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 Hunt hunt = Hunt.open(settings, shutdown.runs(), console)) {
-            shutdown.exitWith(ExitCode.worse(CampaignOutput.exitCode(hunt.run(), 1), ExitCode.UNKNOWN));
+            shutdown.exitWith(CampaignOutput.exitCodeIfInterrupted(hunt.run()));
             console.progress("writing the summaries");
             CampaignReport report = hunt.summarize();
             CampaignOutput.print(folder, report, console);

@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -85,13 +87,6 @@ record HuntState(
         return episodes - vacuous - skipped.orElse(0);
     }
 
-    /** Describes a hunt that has tested too little: fewer than half of its episodes, or none, have a verdict. */
-    static Optional<String> tooFewVerdicts(long verdicts, long executed, String scope) {
-        return verdicts > 0 && 2 * verdicts >= executed
-                ? Optional.empty()
-                : Optional.of(verdicts + " of the " + executed + " episodes of " + scope + " reached a verdict");
-    }
-
     private List<String> shortfalls(List<RunSummary> results) {
         List<String> shortfalls = new ArrayList<>();
         if (results.size() < savedResults()) {
@@ -106,8 +101,11 @@ record HuntState(
                 .findFirst()
                 .ifPresent(number -> shortfalls.add(
                         "episode " + number + " found " + Printable.line(symptom) + ", but its result is missing")));
-        long verdicts = results.stream().filter(HuntState::isConclusive).count();
-        tooFewVerdicts(verdicts, (long) results.size() + vacuous, "the hunt").ifPresent(shortfalls::add);
+        // These findings have no violation, so their episodes would merely count as not judged.
+        Stream.of(Diagnosis.NEVER_READY, Symptom.NO_RECOVERY.toString())
+                .filter(findings::containsKey)
+                .forEach(symptom -> shortfalls.add("episode "
+                        + Objects.requireNonNull(findings.get(symptom)).get(0) + " found " + symptom));
         return shortfalls;
     }
 
@@ -158,6 +156,7 @@ record HuntState(
                 .toList();
         String seeds = "1.." + entries.stream().mapToLong(PlanEntry::seed).reduce(episodes, Math::max);
         return CampaignReport.of(new CampaignPlan(entries, seeds, settings, List.of()), file, new RunStore(directory))
+                .asEpisodes(executed)
                 .withRemarks(remarks)
                 .withShortfalls(shortfalls(results));
     }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunKey;
-import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
@@ -65,7 +65,7 @@ class DiagnosisTest {
             Diagnosis diagnosis = diagnose(run, UnknownReason.Kind.EVIDENCE_LOST);
 
             assertThat(diagnosis.isVacuous()).isFalse();
-            assertEquals(RunSummary.Category.UNKNOWN, diagnosis.result().category());
+            assertEquals(Result.UNKNOWN, diagnosis.result().result());
         }
     }
 
@@ -82,7 +82,7 @@ class DiagnosisTest {
         Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.NOT_RECOVERED);
 
         assertThat(diagnosis.symptom()).contains("no-recovery");
-        assertEquals(RunSummary.Category.UNKNOWN, diagnosis.result().category());
+        assertEquals(Result.UNKNOWN, diagnosis.result().result());
     }
 
     @Test

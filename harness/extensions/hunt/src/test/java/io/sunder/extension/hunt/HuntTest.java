@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
@@ -284,7 +285,7 @@ class HuntTest {
         List<RunSummary> results =
                 hunt(7, scenario -> new SyntheticRun(SyntheticRun.KAFKA_15591).writeTo(folder.resolve("next")));
 
-        assertThat(results).map(RunSummary::category).containsOnly(RunSummary.Category.AS_EXPECTED);
+        assertThat(results).map(RunSummary::result).containsOnly(Result.PASSED);
         assertThat(results).map(RunSummary::status).containsOnly(Status.INVALID);
         assertThat(results).filteredOn(result -> result.directory().isPresent()).hasSize(5);
         assertThat(printed()).contains("matches KAFKA-15591");
@@ -302,7 +303,7 @@ class HuntTest {
                     .writeTo(folder.resolve("next"));
         });
 
-        assertThat(results).map(RunSummary::category).containsExactly(RunSummary.Category.FAILED);
+        assertThat(results).map(RunSummary::result).containsExactly(Result.FAILED);
         Scenario shrunk = ScenarioFile.parse(
                 "shrunk", Files.readString(Path.of(results.get(0).runPath(), "shrunk.yaml")));
         assertThat(shrunk.faults()).map(FaultSpec::id).containsExactly("f2");

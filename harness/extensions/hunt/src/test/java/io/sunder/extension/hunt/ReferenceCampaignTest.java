@@ -18,15 +18,21 @@ import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TimeBudget;
-import io.sunder.harness.campaign.summary.CampaignOutcome;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -61,6 +67,7 @@ class ReferenceCampaignTest {
     private final List<Scenario> executed = new ArrayList<>();
     private List<String> scenarios = List.of("name: a\ntarget: kafka:4.4.0");
     private Optional<String> reference = Optional.of(RELEASE);
+    private Optional<ClusterRuntime> runtime = Optional.empty();
     private String seeds = "1";
     private String folder = "results";
     private String cache = "cache";
@@ -115,6 +122,16 @@ class ReferenceCampaignTest {
                     .toString());
         }
         Campaign campaign = new Campaign(files, Seeds.parse(seeds), directory.resolve(folder)).budget(budget);
+        runtime.ifPresent(chosen -> campaign.configure(
+                (source, text, store) -> new RunSettings(
+                        ScenarioFile.parse(source, text),
+                        text,
+                        store,
+                        new LinkEngine.Auto(),
+                        RunSettings.DEFAULT_READY_TIMEOUT,
+                        chosen,
+                        ImageSettings.none()),
+                List.of()));
         reference.ifPresent(target -> campaign.reference(new Reference(target, directory.resolve(cache))));
         return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (attempt, result) -> {});
     }
@@ -145,10 +162,10 @@ class ReferenceCampaignTest {
         return executed.stream().filter(run -> run.target().equals(RELEASE)).count();
     }
 
-    private static void expect(CampaignReport report, CampaignOutcome outcome, String... lines) {
-        String text = report.outcome() + "  " + report.headline() + "\n"
+    private static void expect(CampaignReport report, Result outcome, String... lines) {
+        String text = report.decision().firstLine() + "\n"
                 + String.join("\n", report.findings().lines());
-        assertThat(text).startsWith(outcome.toString());
+        assertThat(report.decision().result()).as(text).isEqualTo(outcome);
         Stream.of(lines).forEach(line -> assertThat(text).contains(line));
     }
 
@@ -157,7 +174,7 @@ class ReferenceCampaignTest {
         seeds = "1..2";
         expect(
                 run(always(in("orders-0", LOST_WRITE, 7)), always(in("orders-1", VANISHED_READ, 5))),
-                CampaignOutcome.PASSED,
+                Result.PASSED,
                 "pre-existing  lost-write in orders: 6 of 6 on your build (7 lost-write), 6 of 6 on kafka:4.3.1 (5 lost-write)");
         assertThat(directory.resolve("results/runs/a").toFile().list()).hasSize(2);
         assertThat(executed).as("both seeds share one comparison").hasSize(2 + 2 * 6);
@@ -167,7 +184,7 @@ class ReferenceCampaignTest {
     void aRegressionInEveryRunIsNamedOnceAfterTwelveRunsOfWhichTheFirstHasItsSeed() throws Exception {
         CampaignReport report = run(always(LOST_WRITE, DUPLICATE, PREMATURE_COMMIT), VALID);
 
-        expect(report, CampaignOutcome.FAILED, "FAILED  regression: premature-commit in orders;");
+        expect(report, Result.FAILED, "FAILED  a seed 1 shows a regression: premature-commit in orders");
         assertThat(report.results().get(0).findings().attributions()).hasSize(1);
         assertThat(executed).hasSize(1 + 12);
         assertThat(executed.get(1)).extracting(Scenario::target, Scenario::seed).containsExactly(RELEASE, 1L);
@@ -175,26 +192,23 @@ class ReferenceCampaignTest {
 
     @Test
     void anOldBugDoesNotHideAnotherAnomalyInItsPartition() throws Exception {
-        expect(run(always(LOST_WRITE, DUPLICATE), always(LOST_WRITE)), CampaignOutcome.FAILED, "(1 duplicate), 0 of 6");
+        expect(run(always(LOST_WRITE, DUPLICATE), always(LOST_WRITE)), Result.FAILED, "(1 duplicate), 0 of 6");
     }
 
     @Test
     void anOldFaultyStepDoesNotHideThatItNowLosesRecords() throws Exception {
         expect(
                 run(always(LOST_WRITE, PREMATURE_COMMIT), always(PREMATURE_COMMIT)),
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "(1 lost-write), 0 of 6");
     }
 
     @Test
     void theSameAnomalyAfterAnotherFaultyStepOrNoneIsARegression() throws Exception {
         Behaviour old = always(LOST_WRITE, UNSAFE_TRUNCATION);
-        expect(
-                run(always(LOST_WRITE, PREMATURE_COMMIT), old),
-                CampaignOutcome.FAILED,
-                "regression: premature-commit in orders");
+        expect(run(always(LOST_WRITE, PREMATURE_COMMIT), old), Result.FAILED, "regression: premature-commit in orders");
         folder = "other";
-        expect(run(always(LOST_WRITE), old), CampaignOutcome.FAILED, "regression: lost-write in orders");
+        expect(run(always(LOST_WRITE), old), Result.FAILED, "regression: lost-write in orders");
     }
 
     @Test
@@ -202,7 +216,7 @@ class ReferenceCampaignTest {
         ViolationGroup both = in("orders-0", LOST_WRITE, 1).withCounts(Map.of("orders-0", 1L, "orders-1", 1L));
         expect(
                 run(always(both, in("orders-0", PREMATURE_COMMIT, 1)), always(LOST_WRITE, PREMATURE_COMMIT)),
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "regression: lost-write in orders");
     }
 
@@ -211,25 +225,22 @@ class ReferenceCampaignTest {
         ViolationGroup old = in("metrics-0", LOST_WRITE, 3);
         expect(
                 run(always(old.withCounts(Map.of("metrics-0", 3L, "payments-0", 3L))), always(old)),
-                CampaignOutcome.FAILED,
-                "regression: lost-write in payments;");
+                Result.FAILED,
+                "regression: lost-write in payments");
     }
 
     @Test
     void aLossThatTheContractForbidsIsNotOneThatOnlyAClaimForbids() throws Exception {
         ViolationGroup forbidden = in("orders-0", LOST_WRITE, 3);
         ViolationGroup claimed = new ViolationGroup(forbidden.signature(), true, forbidden.counts(), Optional.empty());
-        expect(
-                run(always(claimed, forbidden), always(claimed)),
-                CampaignOutcome.FAILED,
-                "regression: lost-write in orders;");
+        expect(run(always(claimed, forbidden), always(claimed)), Result.FAILED, "regression: lost-write in orders");
     }
 
     @Test
     void aMuchLargerLossIsARegression() throws Exception {
         expect(
                 run(always(in("orders-0", LOST_WRITE, 69)), always(in("orders-0", LOST_WRITE, 3))),
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "6 of 6 on your build (69 lost-write), 6 of 6 on kafka:4.3.1 (3 lost-write)");
     }
 
@@ -239,7 +250,8 @@ class ReferenceCampaignTest {
         CampaignReport report =
                 run(run -> run.seed() == 1 ? List.of(old) : List.of(old, in("orders-1", LOST_WRITE, 1)), always(old));
 
-        expect(report, CampaignOutcome.FAILED, "regression: lost-write in orders;", "2 runs");
+        expect(report, Result.FAILED, "regression: lost-write in orders");
+        assertThat(report.results()).hasSize(2);
         assertThat(Path.of(report.unexpected().get(0).runPath())).exists();
     }
 
@@ -248,7 +260,7 @@ class ReferenceCampaignTest {
         Behaviour old = always(PREMATURE_COMMIT);
         expect(
                 run(run -> (run.seed() == 1 ? old : always(LOST_WRITE, PREMATURE_COMMIT)).apply(run), old),
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "(1 lost-write), 0 of 6");
     }
 
@@ -256,48 +268,46 @@ class ReferenceCampaignTest {
     void anExpectedAnomalyDoesNotVouchForAnotherOfItsCause() throws Exception {
         expected = Set.of(LOST_WRITE);
         Behaviour old = always(LOST_WRITE);
-        expect(
-                run(run -> (run.seed() == 1 ? always(LOST_WRITE, DUPLICATE) : old).apply(run), old),
-                CampaignOutcome.UNDECIDED);
+        expect(run(run -> (run.seed() == 1 ? always(LOST_WRITE, DUPLICATE) : old).apply(run), old), Result.PENDING);
     }
 
     @Test
-    void anUndecidedFindingOutlastsAPassOfItsSeedAndAJobForAnotherBuild() throws Exception {
-        expect(run(every(1_000, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED);
+    void aPendingFindingOutlastsAPassOfItsSeedAndAJobForAnotherBuild() throws Exception {
+        expect(run(every(1_000, always(LOST_WRITE)), VALID), Result.PENDING);
 
         List<String> own = scenarios;
         scenarios = List.of("name: a\ntarget: kafka:4.2.0");
         folder = "other";
-        expect(run(always(DUPLICATE), VALID), CampaignOutcome.FAILED);
+        expect(run(always(DUPLICATE), VALID), Result.FAILED);
 
         scenarios = own;
         folder = "next";
-        expect(run(VALID, VALID), CampaignOutcome.UNDECIDED, "lost-write in orders");
+        expect(run(VALID, VALID), Result.PENDING, "lost-write in orders");
     }
 
     @Test
-    void aResumedCampaignComparesItsUndecidedFindingsWithoutTheCache() throws Exception {
+    void aResumedCampaignComparesItsPendingFindingsWithoutTheCache() throws Exception {
         budget = RUN_TIME.multipliedBy(2);
-        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.UNDECIDED);
+        expect(run(always(LOST_WRITE), VALID), Result.PENDING);
 
         cache = "empty";
         budget = TimeBudget.UNLIMITED;
-        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "regression");
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "regression");
     }
 
     @Test
     void aFindingFailsIfNoRunOfTheReferenceTestsAnything() throws Exception {
         withoutViolations = Status.UNKNOWN;
-        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "none of its 6 runs has tested anything");
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "none of its 6 runs has tested anything");
     }
 
     @Test
     void aRareRegressionShowsInTheRunsOfSeveralScenarios() throws Exception {
-        expect(run(every(7, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED, "1 of 10 on your build");
+        expect(run(every(7, always(LOST_WRITE)), VALID), Result.PENDING, "1 of 10 on your build");
         folder = "other";
         scenarios =
                 Stream.of("b", "c", "d", "e", "f").map(name -> "name: " + name).toList();
-        expect(run(every(7, always(LOST_WRITE)), VALID), CampaignOutcome.FAILED, "in all its scenarios");
+        expect(run(every(7, always(LOST_WRITE)), VALID), Result.FAILED, "in all its scenarios");
     }
 
     @Test
@@ -307,23 +317,20 @@ class ReferenceCampaignTest {
                 run -> (run.name().equals("old") ? always(LOST_WRITE) : every(1_000, always(LOST_WRITE))).apply(run),
                 run -> (run.name().equals("old") ? always(LOST_WRITE) : VALID).apply(run));
 
-        expect(
-                report,
-                CampaignOutcome.UNDECIDED,
-                "UNDECIDED  the reference may or may not have lost-write in orders; 2 runs: 1 as expected, 1 undecided");
-        assertThat(directory.resolve("results/outcome.txt")).hasContent("undecided");
+        expect(report, Result.PENDING, "PENDING  new seed 1 has 1 lost-write in orders-0");
+        assertThat(directory.resolve("results/outcome.txt")).hasContent("pending");
     }
 
     @Test
-    void theNextNightContinuesAnUndecidedFindingWithoutRepeatingARun() throws Exception {
+    void theNextNightContinuesAnPendingFindingWithoutRepeatingARun() throws Exception {
         Behaviour once = run -> run.seed() == 1 ? always(LOST_WRITE).apply(run) : List.of();
         Behaviour rare = onlyFreshSeeds(every(35, always(LOST_WRITE)));
-        expect(run(once, rare), CampaignOutcome.UNDECIDED);
+        expect(run(once, rare), Result.PENDING);
         List<Scenario> first = List.copyOf(executed);
 
         seeds = "2";
         folder = "next";
-        expect(run(once, rare), CampaignOutcome.PASSED, "pre-existing  lost-write in orders");
+        expect(run(once, rare), Result.PASSED, "pre-existing  lost-write in orders");
         assertThat(executed).doesNotContainAnyElementsOf(first);
     }
 
@@ -331,37 +338,75 @@ class ReferenceCampaignTest {
     void aRegressionFailsTheNextNightAlthoughItsOwnRunsPass() throws Exception {
         Behaviour exceptNextNight =
                 run -> run.seed() == 2 ? List.of() : always(LOST_WRITE).apply(run);
-        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+        expect(run(exceptNextNight, VALID), Result.FAILED, "regression");
 
         seeds = "2";
         folder = "next";
-        expect(run(exceptNextNight, VALID), CampaignOutcome.FAILED, "regression");
+        expect(run(exceptNextNight, VALID), Result.FAILED, "regression");
+    }
+
+    @Test
+    void theCacheAloneAcceptsNoFinding() throws Exception {
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED);
+
+        folder = "no-time";
+        budget = RUN_TIME.dividedBy(2);
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PENDING, "an earlier job saw it");
+
+        folder = "confirmed";
+        budget = TimeBudget.UNLIMITED;
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED, "pre-existing");
+        assertThat(runsOnReference()).isEqualTo(1);
+
+        folder = "not-confirmed";
+        expect(run(always(LOST_WRITE), VALID), Result.PASSED, "only presumed", "only earlier jobs saw it");
+    }
+
+    @Test
+    void aCacheThatAnExactReplayContradictsIsDiscarded() throws Exception {
+        runtime = Optional.of(Runtimes.forExactReplay());
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED);
+
+        folder = "next";
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "regression");
+    }
+
+    @Test
+    void aRecognizedBugThatTheReferenceHasShownIsNotPresumed() throws Exception {
+        CampaignReport report = run(always(ofKnownBug()), always(ofKnownBug()));
+
+        expect(report, Result.PASSED, "kafka:4.3.1 has this bug");
+        assertThat(report.decision().sentence()).doesNotContain("presumed");
     }
 
     @Test
     void aChangedBuildIsRunAgainButTheReferenceIsNot() throws Exception {
-        expect(run(always(LOST_WRITE), always(LOST_WRITE)), CampaignOutcome.PASSED);
+        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED);
 
         folder = "next";
         scenarios = List.of("name: a\ntarget: kafka:4.2.0");
-        expect(run(always(in("orders-0", LOST_WRITE, 50)), always(LOST_WRITE)), CampaignOutcome.FAILED, "regression");
+        expect(run(always(in("orders-0", LOST_WRITE, 50)), always(LOST_WRITE)), Result.FAILED, "regression");
         assertThat(runsOnReference()).isLessThanOrEqualTo(1);
     }
 
     @Test
     void comparisonsTakeAQuarterOfTheBudgetUntilARegressionIsLikely() throws Exception {
         budget = RUN_TIME.multipliedBy(4 * 6);
-        expect(run(every(1_000, always(LOST_WRITE)), VALID), CampaignOutcome.UNDECIDED);
+        expect(run(every(1_000, always(LOST_WRITE)), VALID), Result.PENDING);
         assertThat(executed).hasSize(1 + 6);
 
         folder = "other";
         scenarios = List.of("name: b");
-        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED);
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED);
     }
 
     @Test
     void aRecognizedBugOfTheReferenceIsAcceptedAfterOneRunOnEachBuild() throws Exception {
-        expect(run(every(1_000, always(ofKnownBug())), VALID), CampaignOutcome.PASSED, "kafka:4.3.1 has this bug");
+        expect(
+                run(every(1_000, always(ofKnownBug())), VALID),
+                Result.PASSED,
+                "only presumed",
+                "presumed   cause of " + KNOWN_BUG);
         assertThat(executed).hasSize(1 + 2);
     }
 
@@ -385,7 +430,7 @@ class ReferenceCampaignTest {
     void aRecognizedBugThatIsMuchMoreFrequentIsARegression() throws Exception {
         expect(
                 run(always(ofKnownBug()), onlyFreshSeeds(every(20, always(ofKnownBug())))),
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "regression: cause of " + KNOWN_BUG);
     }
 
@@ -397,7 +442,7 @@ class ReferenceCampaignTest {
 
         expect(
                 report,
-                CampaignOutcome.FAILED,
+                Result.FAILED,
                 "FAILED  a seed 1 has 1 lost-write in orders-0",
                 "kafka:4.3.1 cannot run the scenario",
                 "share groups");
@@ -406,7 +451,7 @@ class ReferenceCampaignTest {
     @Test
     void theReferenceRunsWithoutThePlantedDefect() throws Exception {
         scenarios = List.of("name: a\ntarget: kafka:4.3.1\nproperties: {sunder.defect: x}");
-        expect(run(always(LOST_WRITE), VALID), CampaignOutcome.FAILED, "regression");
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "regression");
     }
 
     @Test

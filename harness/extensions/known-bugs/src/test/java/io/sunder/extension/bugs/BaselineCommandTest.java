@@ -13,6 +13,7 @@ import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.GitHubNotes;
 import io.sunder.harness.cli.Invocation;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
@@ -164,20 +165,20 @@ class BaselineCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'duplicate, nonmonotonic-send', AS_EXPECTED", "duplicate, FAILED", "lost-write, FAILED"})
-    void aScenarioThatNamesItsAnomaliesAcceptsNoOther(String anomalies, RunSummary.Category category) {
+    @CsvSource({"'duplicate, nonmonotonic-send', PASSED", "duplicate, FAILED", "lost-write, FAILED"})
+    void aScenarioThatNamesItsAnomaliesAcceptsNoOther(String anomalies, Result category) {
         Scenario scenario = ScenarioFile.parse("a", "name: a\nexpect: {invalid: [" + anomalies + "]}");
         ResultFile file = new ResultFile(folder);
 
         file.add(result(1, new SyntheticRun("2:0:1 1:0:0 3:0:2 3:0:2"), scenario.expected()));
 
-        assertEquals(category, file.read().get(0).category());
+        assertEquals(category, file.read().get(0).result());
         assertEquals(scenario, ScenarioFile.parse("a", ScenarioWriter.text(scenario)));
     }
 
     @ParameterizedTest
     @CsvSource({"invalid, UNKNOWN", "'{invalid: [duplicate]}', UNKNOWN", "'{invalid: [lost-write]}', FAILED"})
-    void anExpectedViolationDoesNotHideAFailedHeal(String expect, RunSummary.Category category) {
+    void anExpectedViolationDoesNotHideAFailedHeal(String expect, Result category) {
         Scenario scenario = ScenarioFile.parse("a", "name: a\nexpect: " + expect);
         RunSummary found = result(1, new SyntheticRun(SyntheticRun.LAST_BATCH_REJECTED), scenario.expected());
         RunSummary unhealed = found.withFindings(new RunFindings(
@@ -186,9 +187,9 @@ class BaselineCommandTest {
                 found.findings().expectedAnomalies(),
                 found.guarantees()));
 
-        assertEquals(category, unhealed.category());
-        assertEquals(category == RunSummary.Category.UNKNOWN, unhealed.reason().endsWith("was not healed"));
-        assertEquals(category == RunSummary.Category.UNKNOWN, found.category() == RunSummary.Category.AS_EXPECTED);
+        assertEquals(category, unhealed.result());
+        assertEquals(category == Result.UNKNOWN, unhealed.reason().endsWith("was not healed"));
+        assertEquals(category == Result.UNKNOWN, found.result() == Result.PASSED);
     }
 
     @Test

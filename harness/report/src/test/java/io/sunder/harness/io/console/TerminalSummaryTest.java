@@ -8,6 +8,7 @@ import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +106,15 @@ class TerminalSummaryTest {
 
                 assertThat(rows(lines, 80)).isLessThanOrEqualTo(TerminalSummary.MAX_ROWS);
                 assertThat(lines.stream().skip(1)).allMatch(line -> line.length() <= 80);
-                assertThat(lines.get(0)).startsWith(verdict.outcome().name() + "  ");
+                assertThat(lines.get(0))
+                        .startsWith(
+                                verdict.outcome() == Outcome.VALID
+                                                && verdict.guarantees()
+                                                                .records()
+                                                                .lost()
+                                                        > 0
+                                        ? "ALLOWED  "
+                                        : verdict.outcome().name() + "  ");
                 verdict.violations()
                         .forEach(found -> assertThat(String.join("\n", lines))
                                 .contains(found.kind().json()));
@@ -118,8 +127,8 @@ class TerminalSummaryTest {
         TerminalSummary summary = TerminalVerdict.of(HistoryCheck.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl")));
         List<String> lines = summary.lines(200, false);
 
-        assertThat(summary.lines(200, true).get(0)).startsWith(Colour.YELLOW.paint("VALID", true));
-        assertThat(lines.get(0)).matches("VALID  1 of \\d+ acknowledged records was lost \\(allowed: acks=1\\)");
+        assertThat(summary.lines(200, true).get(0)).startsWith(Colour.YELLOW.paint("ALLOWED", true));
+        assertThat(lines.get(0)).matches("ALLOWED  1 of \\d+ acknowledged records was lost \\(allowed: acks=1\\)");
         assertThat(lines.get(1)).startsWith("cause     ");
         assertThat(lines)
                 .filteredOn(line -> line.matches("  \\S.*"))

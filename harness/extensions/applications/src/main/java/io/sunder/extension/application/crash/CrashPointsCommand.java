@@ -9,6 +9,7 @@ import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -90,7 +91,8 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                 RunResult first = runWithoutCrash(shutdown.runs(), console);
                 if (first.verdict().outcome() != Outcome.VALID) {
                     console.note("no crash was tried, because the run is not valid without one");
-                    new RunOutput(console, first.verdict()).printVerdict(first.directory());
+                    new RunOutput(console, first.verdict(), Decision.of(first.verdict()))
+                            .printVerdict(first.directory());
                     RunOutput.printSequel(console, first.directory(), first.verdict());
                     return shutdown.exitWith(ExitCode.of(first.verdict().outcome()));
                 }

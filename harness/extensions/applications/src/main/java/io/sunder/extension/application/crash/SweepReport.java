@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -249,7 +250,8 @@ record SweepReport(
                         List.of(),
                         List.of(),
                         Optional.empty(),
-                        Baseline.NONE)
+                        Baseline.NONE,
+                        OptionalInt.empty())
                 .withShortfalls(untried());
     }
 }

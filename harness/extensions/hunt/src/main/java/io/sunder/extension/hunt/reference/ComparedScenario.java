@@ -5,8 +5,10 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** A scenario in which something was found, and its runs on both builds. Not thread-safe. */
@@ -37,6 +39,10 @@ final class ComparedScenario {
 
     private final RunSettings found;
     private final RunSettings fixed;
+
+    /** The runs in {@link #ofReference} that come from the cache. */
+    private final Set<ComparedRun> cached = new HashSet<>();
+
     private Optional<String> obstacle;
     private int buildRunsNow;
     private int referenceRunsNow;
@@ -77,8 +83,34 @@ final class ComparedScenario {
         return ofReference.stream().filter(sample -> sample.seed() == seed).findFirst();
     }
 
+    /** Adds the runs that earlier jobs have made on the reference. */
+    void addCached(List<ComparedRun> samples) {
+        ofReference.addAll(samples);
+        cached.addAll(samples);
+    }
+
+    boolean isCached(ComparedRun sample) {
+        return cached.contains(sample);
+    }
+
+    /** Returns whether a repeated run shows what it showed before. */
+    boolean replaysExactly() {
+        return found.runtime().replaysExactly();
+    }
+
+    /** Replaces a cached run that was repeated. If an exact replay differs from it, no cached run can be trusted. */
+    private void forget(ComparedRun earlier, ComparedRun repeated) {
+        Set<ComparedRun> stale = replaysExactly() && !earlier.equals(repeated) ? Set.copyOf(cached) : Set.of(earlier);
+        ofReference.removeAll(stale);
+        cached.removeAll(stale);
+    }
+
     /** Counts a run of this job, and adds its sample. */
     void add(boolean onReference, ComparedRun sample) {
+        if (onReference) {
+            onReference(sample.seed()).ifPresent(earlier -> forget(earlier, sample));
+        }
+
         (onReference ? ofReference : ofBuild).add(sample);
         referenceRunsNow += onReference ? 1 : 0;
         buildRunsNow += onReference ? 0 : 1;

@@ -1,8 +1,9 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.campaign.runs.FindingAttribution;
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
+import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ final class Evidence {
         LIKELY,
         /** The first runs, which show an obvious regression. */
         FIRST,
-        UNDECIDED,
+        PENDING,
         /** It is a recognized bug, whose rate is still being compared. */
         PRESUMED
     }
@@ -62,19 +63,45 @@ final class Evidence {
         return rates.stream().anyMatch(each -> each.either(test));
     }
 
-    Kind answer() {
-        if (question.answer == Kind.REGRESSION) {
-            return Kind.REGRESSION;
-        } else if (question.isIdenticalOnReference()) {
-            return Kind.PRE_EXISTING;
-        } else if (any(RateComparison::isRegression)) {
-            return Kind.REGRESSION;
-        } else if (question.presumedOld) {
-            return any(RateComparison::isLikelyRegression) ? Kind.UNDECIDED : Kind.PRE_EXISTING;
-        } else if (question.scenario.obstacle().isPresent()) {
-            return Kind.INCOMPARABLE;
+    ReferenceAnswer answer() {
+        ReferenceAnswer answer = answerOfAllRuns();
+        if (answer != ReferenceAnswer.PRE_EXISTING || hits().anyMatch(run -> !question.scenario.isCached(run))) {
+            return answer;
         }
-        return isShownByReference() && isSimilar() ? Kind.PRE_EXISTING : Kind.UNDECIDED;
+        // The cache alone accepts nothing. On real nodes, a repeated run need not show the finding again.
+        boolean tried = !question.scenario.replaysExactly()
+                && question.scenario.ofReference.stream()
+                        .anyMatch(run -> run.conclusive() && !question.scenario.isCached(run));
+        return question.presumedOld || tried ? ReferenceAnswer.PRESUMED : ReferenceAnswer.PENDING;
+    }
+
+    /** Returns the answer that the runs give if the cached ones are trusted. */
+    private ReferenceAnswer answerOfAllRuns() {
+        if (question.answer == ReferenceAnswer.REGRESSION) {
+            return ReferenceAnswer.REGRESSION;
+        } else if (question.isIdenticalOnReference()) {
+            return ReferenceAnswer.PRE_EXISTING;
+        } else if (any(RateComparison::isRegression)) {
+            return ReferenceAnswer.REGRESSION;
+        } else if (question.presumedOld) {
+            return any(RateComparison::isLikelyRegression) ? ReferenceAnswer.PENDING : ReferenceAnswer.PRE_EXISTING;
+        } else if (question.scenario.obstacle().isPresent()) {
+            return ReferenceAnswer.INCOMPARABLE;
+        }
+        return isShownByReference() && isSimilar() ? ReferenceAnswer.PRE_EXISTING : ReferenceAnswer.PENDING;
+    }
+
+    /** Returns the reference's runs that have the finding. */
+    private Stream<ComparedRun> hits() {
+        return question.scenario.ofReference.stream()
+                .filter(run -> run.size(question.cause(), rates.get(0).anomaly) > 0);
+    }
+
+    /** Returns the seed of a cached run to repeat, if the finding would be accepted once the reference shows it again. */
+    Optional<Long> seedToRepeat() {
+        return answer() == ReferenceAnswer.PENDING && answerOfAllRuns() == ReferenceAnswer.PRE_EXISTING
+                ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != question.seed))
+                : Optional.empty();
     }
 
     /** An old bug with the same cause in another scenario proves nothing: many bugs break the same invariant. */
@@ -93,11 +120,13 @@ final class Evidence {
     /** Returns how soon the question needs another run, or empty if it needs none or can get none. */
     Optional<Urgency> urgency() {
         boolean likely = any(RateComparison::isLikelyRegression);
-        boolean open = answer() == Kind.UNDECIDED || (question.presumedOld && isPresumptionUntested());
+        boolean open = answer() == ReferenceAnswer.PENDING || (question.presumedOld && isPresumptionUntested());
         if (!open || question.scenario.obstacle().isPresent() || !question.scenario.mayRun(likely)) {
             return Optional.empty();
         } else if (likely) {
             return Optional.of(Urgency.LIKELY);
+        } else if (seedToRepeat().isPresent()) {
+            return Optional.of(Urgency.FIRST);
         }
         boolean onlyOnBuild = rates.stream()
                 .anyMatch(
@@ -110,19 +139,19 @@ final class Evidence {
                                 < MIN_OWN_RUNS
                 : (!question.carried && question.scenario.runsNow() < FIRST_RUNS) || !question.isOwnSeedTried();
         return Optional.of(
-                first || onlyOnBuild ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.UNDECIDED);
+                first || onlyOnBuild ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.PENDING);
     }
 
     /** Returns whether the next job should continue the question. Each is continued at least once. */
     boolean needsAnotherJob() {
-        return question.answer == Kind.UNDECIDED
+        return question.answer == ReferenceAnswer.PENDING
                 && (!question.carried || !question.scenario.isExhausted() || any(RateComparison::isLikelyRegression));
     }
 
     /** A recognized bug gets one run on each build, and more while it is frequent on the build under test. */
     private boolean isPresumptionUntested() {
         RateComparison own = rates.get(0).own;
-        if (answer() == Kind.REGRESSION || question.isIdenticalOnReference() || own.isSimilar()) {
+        if (answer() == ReferenceAnswer.REGRESSION || question.isIdenticalOnReference() || own.isSimilar()) {
             return false;
         }
         return !question.isOwnSeedTried()
@@ -146,7 +175,13 @@ final class Evidence {
     }
 
     private String describe(String referenceName) {
-        if (answer() == Kind.PRE_EXISTING && question.presumedOld) {
+        if (answer() == ReferenceAnswer.PRESUMED) {
+            return question.presumedOld
+                    ? referenceName + " is known to have this bug"
+                    : "only earlier jobs saw it on " + referenceName;
+        } else if (seedToRepeat().isPresent()) {
+            return "an earlier job saw it on " + referenceName + ", but this one has not yet";
+        } else if (answer() == ReferenceAnswer.PRE_EXISTING && question.presumedOld) {
             return referenceName + " has this bug";
         } else if (question.isIdenticalOnReference()) {
             return "the run is identical on " + referenceName;

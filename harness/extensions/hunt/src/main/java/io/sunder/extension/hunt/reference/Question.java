@@ -1,8 +1,8 @@
 package io.sunder.extension.hunt.reference;
 
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.ReferenceAnswer;
 
 /** Whether the build under test has introduced one finding of one result. Not thread-safe. */
 final class Question {
@@ -25,7 +25,7 @@ final class Question {
     /** Whether an earlier job has left it undecided. */
     final boolean carried;
 
-    Kind answer;
+    ReferenceAnswer answer;
 
     Question(
             RunSummary result,
@@ -42,7 +42,7 @@ final class Question {
         this.presumedOld = presumedOld;
         this.carried = carried;
         this.hasRun = result.directory().isPresent();
-        this.answer = presumedOld ? Kind.PRE_EXISTING : Kind.UNDECIDED;
+        this.answer = presumedOld ? ReferenceAnswer.PRESUMED : ReferenceAnswer.PENDING;
     }
 
     ComparedCause cause() {

@@ -1,8 +1,8 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.extension.hunt.reference.Evidence.Urgency;
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.decision.ReferenceAnswer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ final class Questions {
     Set<RunKey> answer() {
         Set<RunKey> changed = new LinkedHashSet<>();
         for (Question question : all) {
-            Kind answer = evidence(question).answer();
+            ReferenceAnswer answer = evidence(question).answer();
             if (answer != question.answer) {
                 question.answer = answer;
                 changed.add(question.key);
@@ -59,7 +59,7 @@ final class Questions {
     Optional<Run> next(Predicate<Urgency> affordable) {
         // One regression fails a result, so its other findings need no answer.
         Set<RunKey> failed = all.stream()
-                .filter(question -> question.answer == Kind.REGRESSION)
+                .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
                 .map(question -> question.key)
                 .collect(Collectors.toSet());
         Map<Question, Urgency> open = new LinkedHashMap<>();
@@ -78,6 +78,10 @@ final class Questions {
 
     private Run run(Question question) {
         ComparedScenario scenario = question.scenario;
+        Optional<Long> repeated = evidence(question).seedToRepeat();
+        if (repeated.isPresent()) {
+            return new Run(question, true, repeated.get());
+        }
         if (!evidence(question).needsReference()) {
             return new Run(question, false, scenario.nextSeed(scenario.ofBuild));
         }

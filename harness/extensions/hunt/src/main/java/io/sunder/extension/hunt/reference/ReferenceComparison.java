@@ -8,7 +8,6 @@ import io.sunder.harness.campaign.ComparedJob;
 import io.sunder.harness.campaign.Origin;
 import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.runs.FindingAttribution;
-import io.sunder.harness.campaign.runs.FindingAttribution.Kind;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -19,6 +18,8 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TestedBuild;
 import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.report.SimulationRecord;
@@ -116,14 +117,14 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
                 .filter(saved -> saved.message().equals(earlier.message())
                         && !saved.findings().attributions().isEmpty())
                 .findFirst()
-                .or(() -> carried.isUndecided() ? Optional.of(job.add(carried)) : Optional.empty());
+                .or(() -> carried.isPending() ? Optional.of(job.add(carried)) : Optional.empty());
     }
 
     /** A regression is asked again. If the build is unchanged, its cached runs give the same answer at once. */
     private static Map<ViolationGroup, FindingAttribution> reopened(Compared compared) {
         Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(compared.attributions());
-        attributions.replaceAll((group, found) -> found.kind() == Kind.REGRESSION
-                ? new FindingAttribution(Kind.UNDECIDED, found.cause(), "a regression in an earlier job")
+        attributions.replaceAll((group, found) -> found.kind() == ReferenceAnswer.REGRESSION
+                ? new FindingAttribution(ReferenceAnswer.PENDING, found.cause(), "a regression in an earlier job")
                 : found);
         return attributions;
     }
@@ -138,11 +139,14 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
         for (Part part : parts) {
             ViolationGroup group = part.group().withTicket(Optional.empty());
             String cause = part.cause().toString();
-            boolean accepted = part.group().isKnown() && !findings.isExpected(group);
+            boolean accepted = part.group().isKnown() && result.standing(group) != Standing.EXPECTED;
             if ((accepted || unexpected.contains(group)) && reference.hasBugOf(group, result)) {
-                first.put(group, new FindingAttribution(Kind.PRE_EXISTING, cause, reference + " has this bug"));
+                first.put(
+                        group,
+                        new FindingAttribution(
+                                ReferenceAnswer.PRESUMED, cause, reference + " is known to have this bug"));
             } else if (unexpected.contains(group)) {
-                first.put(group, new FindingAttribution(Kind.UNDECIDED, cause, "not yet run on " + reference));
+                first.put(group, new FindingAttribution(ReferenceAnswer.PENDING, cause, "not yet run on " + reference));
             }
         }
         return first.isEmpty()
@@ -177,7 +181,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
             if (reference.isIdentified(settings)) {
                 String build = identity(settings);
                 builds.put(created, build);
-                created.ofReference.addAll(cache.ofReference(fingerprint));
+                created.addCached(cache.ofReference(fingerprint));
                 created.ofBuild.addAll(cache.ofBuild(fingerprint, build));
             }
             return created;
@@ -239,7 +243,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
         Optional<Run> next = questions.next(urgency -> switch (urgency) {
             case LIKELY -> true;
             case FIRST -> seconds < SHARE * jobs * budget.limit().toMillis() / 1e3;
-            case UNDECIDED -> seconds < SHARE * dueSeconds;
+            case PENDING -> seconds < SHARE * dueSeconds;
             case PRESUMED -> seconds < SHARE * dueSeconds && presumedSeconds < presumedShare * dueSeconds;
         });
         next.map(Run::question).ifPresent(question -> {
@@ -284,7 +288,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
                         new RunFindings(found.groups(), List.of(), found.expectedAnomalies(), found.guarantees()))
                 .against(job.baseline()));
         boolean news = parts(prepared).stream()
-                .filter(part -> prepared.findings().is(Kind.UNDECIDED, part.group()))
+                .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
                 .anyMatch(part -> questions.stream()
                         .noneMatch(
                                 asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
@@ -315,8 +319,9 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
             parts(saved)
                     .forEach(part -> all.computeIfPresent(
                             part.group().withTicket(Optional.empty()),
-                            (group, old) ->
-                                    old.kind() == Kind.REGRESSION ? old : answers.getOrDefault(part.cause(), old)));
+                            (group, old) -> old.kind() == ReferenceAnswer.REGRESSION
+                                    ? old
+                                    : answers.getOrDefault(part.cause(), old)));
             return saved.withFindings(
                     saved.findings().withCompared(new Compared(all, before.seconds() + more, before.steps())));
         });
@@ -356,8 +361,8 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             RunSummary result = Objects.requireNonNull(latest.get(question.key));
             boolean continued =
-                    result.isUndecided() && questions.evidence(question).needsAnotherJob();
-            if (continued || question.answer == Kind.REGRESSION) {
+                    result.isPending() && questions.evidence(question).needsAnotherJob();
+            if (continued || question.answer == ReferenceAnswer.REGRESSION) {
                 byKind.putIfAbsent(
                         Map.entry(question.cause(), question.finding.sizes().keySet()),
                         new Undecided(question.seed, ResultFile.toJson(result)));

@@ -1,0 +1,103 @@
+package io.sunder.harness.decision;
+
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
+import java.util.List;
+
+/**
+ * Something that the user asked for, with its evidence. A job passes only if each of its items does. What a run was asked
+ * to do, such as its faults and its required guarantees, is part of its verdict, and so of its {@link RunItem}.
+ */
+public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.HarnessError, Item.Sample {
+    /** Returns what follows from the evidence. */
+    Result result();
+
+    /** Returns the reason for the result, as a short sentence without a final period. */
+    String reason();
+
+    /**
+     * A comparison that is not part of a run's verdict, such as that of inputs with outputs.
+     *
+     * @param reason what it has shown, which is the first line if the job passes too
+     * @param compared how many things were compared; without any, it has not passed
+     * @param violations how many of them were wrong
+     */
+    record Check(String reason, long compared, long violations) implements Item {
+        @Override
+        public Result result() {
+            if (violations > 0) {
+                return Result.FAILED;
+            }
+            return compared > 0 ? Result.PASSED : Result.UNKNOWN;
+        }
+    }
+
+    /** Something that was skipped, never injected, or not reached in time. */
+    record Untested(String reason) implements Item {
+        @Override
+        public Result result() {
+            return Result.UNKNOWN;
+        }
+    }
+
+    /** Something that the harness could not carry out. */
+    record HarnessError(String reason) implements Item {
+        @Override
+        public Result result() {
+            return Result.ERROR;
+        }
+    }
+
+    /**
+     * Generated episodes. Nobody asked for a single one, so up to a tenth may have no judgement. A finding always counts.
+     *
+     * @param executed their number, including those without a saved result because their faults had no effect
+     */
+    record Sample(List<Item> episodes, long executed) implements Item {
+        public Sample {
+            episodes = List.copyOf(episodes);
+        }
+
+        /** Returns whether at least nine tenths of some episodes, and at least one, were judged. */
+        public static boolean isEnough(long judged, long executed) {
+            return judged > 0 && 10 * judged >= 9 * executed;
+        }
+
+        /** Returns whether an episode has passed, or has a finding that is not accepted. */
+        public static boolean isJudged(Item episode) {
+            return episode.result() == Result.PASSED
+                    || episode.result() == Result.FAILED
+                    || (episode instanceof RunItem run && run.has(Standing.PENDING));
+        }
+
+        /** Returns the number of episodes that were {@linkplain #isJudged judged}. */
+        public long judged() {
+            return episodes.stream().filter(Sample::isJudged).count();
+        }
+
+        /** Returns whether so many episodes were judged that the others do not count. */
+        public boolean hasEnough() {
+            return isEnough(judged(), executed);
+        }
+
+        @Override
+        public Result result() {
+            return deciding().result();
+        }
+
+        @Override
+        public String reason() {
+            return deciding().reason();
+        }
+
+        private Item deciding() {
+
+            if (hasEnough()) {
+                return Decision.worst(episodes.stream().filter(Sample::isJudged).toList());
+            }
+            Item tooFew = new Untested("only " + judged() + " of " + counted(executed, "episode")
+                    + " reached a verdict, but nine tenths are needed");
+            return episodes.isEmpty() ? tooFew : Decision.worst(List.of(tooFew, Decision.worst(episodes)));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.sunder.harness.decision;
+
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run that has a verdict.
+ *
+ * @param name such as {@code stale-az seed 3}; empty for a job's only run, whose first line is that of its verdict
+ * @param findings all violations of an invalid run; none if they are not available, so that none can be accepted
+ * @param gaps the reasons for an unknown verdict that {@linkplain Gaps count}
+ * @param guarantees what the verdict says has happened
+ */
+public record RunItem(
+        Optional<String> name,
+        Outcome outcome,
+        ExpectedVerdict expected,
+        List<Finding> findings,
+        List<String> gaps,
+        Guarantees guarantees)
+        implements Item {
+
+    /**
+     * Some violations of the run, and how they count.
+     *
+     * @param regression their cause, such as {@code premature-commit in orders}, if a reference has shown that the
+     *     build under test has introduced it
+     */
+    public record Finding(ViolationGroup group, Standing standing, Optional<String> regression) {
+        boolean isLoss() {
+            return group.signature().anomaly().isLoss();
+        }
+    }
+
+    public RunItem {
+        findings = List.copyOf(findings);
+        gaps = List.copyOf(gaps);
+    }
+
+    /** Returns the item of a job's only run, for which nothing is expected or known. */
+    public static RunItem of(Verdict verdict) {
+        return of(verdict, ExpectedVerdict.VALID, List.of());
+    }
+
+    /**
+     * Returns the item of a job's only run, without a reference.
+     *
+     * @param violations all of its violations, with the tickets of the baseline if there is one
+     */
+    public static RunItem of(Verdict verdict, ExpectedVerdict expected, List<ViolationGroup> violations) {
+        List<Finding> findings = violations.stream()
+                .map(group -> new Finding(group, Standing.of(group, expected, Optional.empty()), Optional.empty()))
+                .toList();
+        return new RunItem(
+                Optional.empty(),
+                verdict.outcome(),
+                expected,
+                findings,
+                Gaps.messages(verdict, expected, violations),
+                verdict.guarantees());
+    }
+
+    /** Returns whether any finding counts in this way. */
+    public boolean has(Standing standing) {
+        return findings.stream().anyMatch(finding -> finding.standing == standing);
+    }
+
+    @Override
+    public Result result() {
+        if (hasNewFinding() || lacksExpectedVerdict()) {
+            return Result.FAILED;
+        }
+        // An accepted finding does not hide what else went wrong, such as a failed heal.
+        if (!gaps.isEmpty() || (outcome == Outcome.UNKNOWN) != (expected.outcome() == Outcome.UNKNOWN)) {
+            return Result.UNKNOWN;
+        }
+        return has(Standing.PENDING) ? Result.PENDING : Result.PASSED;
+    }
+
+    private boolean hasNewFinding() {
+        return has(Standing.NEW) || (outcome == Outcome.INVALID && findings.isEmpty() && !expected.acceptsAll());
+    }
+
+    /** An unknown verdict does not show that the expected violation is absent. */
+    private boolean lacksExpectedVerdict() {
+        return switch (expected.outcome()) {
+            case VALID -> false;
+            case UNKNOWN -> outcome == Outcome.VALID;
+            case INVALID ->
+                outcome == Outcome.VALID
+                        || (outcome == Outcome.INVALID && !expected.acceptsAll() && !has(Standing.EXPECTED));
+        };
+    }
+
+    /** Returns whether this is a job's only run, and neither an expectation nor a baseline changes its result. */
+    boolean isPlainVerdict() {
+        return name.isEmpty()
+                && expected.outcome() == Outcome.VALID
+                && findings.stream().allMatch(finding -> finding.standing == Standing.NEW);
+    }
+
+    @Override
+    public String reason() {
+        Result result = result();
+        if (isPlainVerdict() || (name.isEmpty() && result == Result.PASSED)) {
+            return guarantees.headline();
+        }
+        String run = name.orElse("the run");
+        if (hasNewFinding()) {
+            return findings.stream()
+                    .flatMap(finding -> finding.regression.stream())
+                    .findFirst()
+                    .map(cause -> run + " shows a regression: " + cause)
+                    .orElse(run + " " + describe(Standing.NEW));
+        }
+        return switch (result) {
+            case FAILED ->
+                run + (outcome == Outcome.VALID ? " is valid" : " has only other violations")
+                        + ", but its scenario expects " + expected.describe();
+            case PENDING -> run + " " + describe(Standing.PENDING) + ", and the reference may or may not do so too";
+            case UNKNOWN, ERROR ->
+                run + (outcome == Outcome.UNKNOWN ? " has an unknown verdict" : " was not checked completely");
+            case PASSED -> run + " is " + outcome.json();
+        };
+    }
+
+    /** A loss is given in records, because the number of its anomalies depends on who observed them. */
+    private String describe(Standing standing) {
+        List<Finding> selected = findings.stream()
+                .filter(finding -> finding.standing == standing)
+                .toList();
+        if (lost() > 0 && (findings.isEmpty() || selected.stream().anyMatch(Finding::isLoss))) {
+            return "lost " + counted(lost(), "acknowledged record");
+        }
+        return selected.isEmpty()
+                ? "is invalid"
+                : "has " + selected.get(0).group.describe();
+    }
+
+    long lost() {
+        return guarantees.records().lost();
+    }
+}
