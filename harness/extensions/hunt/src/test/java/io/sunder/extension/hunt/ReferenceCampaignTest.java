@@ -349,12 +349,13 @@ class ReferenceCampaignTest {
     void theCacheAloneAcceptsNoFinding() throws Exception {
         expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED);
 
-        folder = "no-time";
-        budget = RUN_TIME.dividedBy(2);
-        expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PENDING, "an earlier job saw it");
+        folder = "failing";
+        Behaviour failing = run -> {
+            throw new ScenarioException("a", "the reference cannot start");
+        };
+        expect(run(always(LOST_WRITE), failing), Result.PENDING, "an earlier job saw it");
 
         folder = "confirmed";
-        budget = TimeBudget.UNLIMITED;
         expect(run(always(LOST_WRITE), always(LOST_WRITE)), Result.PASSED, "pre-existing");
         assertThat(runsOnReference()).isEqualTo(1);
 
