@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * that already has results performs only the missing runs.
  *
  * <pre>{@code
- * CampaignReport report = new Campaign(List.of("quickstart"), Seeds.parse("1..10"), Path.of("nightly"))
+ * CampaignReport report = new Campaign(List.of("quickstart"), Path.of("nightly"))
+ *         .seeds(Seeds.parse("1..10"))
  *         .jobs(2)
  *         .run(new ParallelRunner(new OngoingRuns()), (planned, result) -> System.out.println(result.reason()));
  * }</pre>
@@ -45,8 +46,8 @@ public final class Campaign {
     public static final int DEFAULT_RUNS_WITH_NODES = 5;
 
     private final List<String> sources;
-    private final Seeds seeds;
     private final Path path;
+    private Optional<Seeds> seeds = Optional.empty();
     private int jobs = 1;
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
@@ -75,15 +76,20 @@ public final class Campaign {
     }
 
     /**
-     * Creates a campaign that runs its scenarios as they are written, one at a time, on the default runtime.
+     * Creates a campaign that runs each scenario once, as it is written, one at a time, on the default runtime.
      *
      * @param sources scenario files, directories of them, or names from the library
      * @param directory receives results, summaries, and the runs that did not end as expected
      */
-    public Campaign(List<String> sources, Seeds seeds, Path directory) {
+    public Campaign(List<String> sources, Path directory) {
         this.sources = List.copyOf(sources);
-        this.seeds = seeds;
         this.path = directory;
+    }
+
+    /** Runs every scenario with each of these seeds, instead of its own. */
+    public Campaign seeds(Seeds seeds) {
+        this.seeds = Optional.of(seeds);
+        return this;
     }
 
     /** Sets the number of parallel runs, at least 1. */
@@ -165,7 +171,9 @@ public final class Campaign {
      */
     public CampaignReport run(ParallelRunner runner, ResultListener listener) throws InterruptedException {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
-        CampaignPlan all = new CampaignPlan(scenarios.entries(seeds), seeds.text(), scenarios.settings(), runOptions);
+        List<PlanEntry> entries = seeds.map(scenarios::entries).orElseGet(scenarios::entries);
+        String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
+        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.settings(), runOptions);
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");
@@ -206,12 +214,20 @@ public final class Campaign {
             CampaignReport report = own.withRemarks(Stream.of(
                             own.remarks().stream(),
                             caveat.stream(),
+                            scenarios.skipped().stream(),
                             scenarios.targets().flatMap(target -> InternalNames.missingIn(target).stream()))
                     .flatMap(lines -> lines)
                     .toList());
             return directory.summarize(
                     previous.map(earlier -> earlier.compare(report)).orElse(report));
         }
+    }
+
+    private static String listSeeds(List<PlanEntry> entries) {
+        return entries.stream()
+                .map(entry -> Long.toString(entry.seed()))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     /** Continues the undecided findings of the cache, and those in the results that the cache lacks. */

@@ -13,9 +13,6 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.histories.history.IoReason;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +30,7 @@ final class CampaignSources {
     private final Optional<ReferenceBuild> reference;
     private final Map<String, Source> byName = new LinkedHashMap<>();
     private final List<ScenarioException> problems = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
 
     private record Source(String location, String text, RunSettings settings) {}
 
@@ -64,6 +62,19 @@ final class CampaignSources {
             byName.forEach((name, source) -> entries.add(new PlanEntry(name, seed, source.location)));
         }
         return entries;
+    }
+
+    /** Returns every scenario once, with its own seed. */
+    List<PlanEntry> entries() {
+        return byName.entrySet().stream()
+                .map(named -> new PlanEntry(
+                        named.getKey(), named.getValue().settings.scenario().seed(), named.getValue().location))
+                .toList();
+    }
+
+    /** Returns one line for each directory that has other files than scenarios. */
+    List<String> skipped() {
+        return List.copyOf(skipped);
     }
 
     /** Returns the {@linkplain SettingsFile#describe description of the settings} by scenario name. */
@@ -111,7 +122,7 @@ final class CampaignSources {
     PlannedRun plan(PlanEntry planned) {
         RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario())).settings;
         Scenario seeded = settings.scenario().withSeed(planned.seed());
-        String text = "# as run by: sunder campaign\n" + settings.text();
+        String text = "# as run by: sunder run, in a campaign\n" + settings.text();
         return new PlannedRun(planned.key(), settings.withScenario(seeded, text));
     }
 
@@ -124,19 +135,14 @@ final class CampaignSources {
     }
 
     private void add(String source) {
-        Path path = Path.of(source);
-        Optional<String> libraryText = ScenarioLibrary.text(source);
-        if (Files.isRegularFile(path)) {
-            put(source, ScenarioFile.text(path));
-        } else if (libraryText.isPresent()) {
-            put(source, libraryText.get());
-        } else if (Files.isDirectory(path)) {
-            files(source, path).forEach(file -> collectProblem(() -> put(file.toString(), ScenarioFile.text(file))));
-        } else {
-            throw new ScenarioException(
-                    source,
-                    "no such file or directory, and no scenario of that name in the library; "
-                            + ScenarioLibrary.advice(source));
+        Optional<ScenarioDirectory> directory = ScenarioDirectory.of(source);
+        if (directory.isEmpty()) {
+            put(source, ScenarioLibrary.resolve(source));
+            return;
+        }
+        directory.get().describeSkipped().ifPresent(skipped::add);
+        for (Path file : directory.get().files()) {
+            collectProblem(() -> put(file.toString(), ScenarioFile.text(file)));
         }
     }
 
@@ -149,22 +155,10 @@ final class CampaignSources {
             Validation.require(settings);
         }
         String name = settings.scenario().name();
-        if (byName.putIfAbsent(name, new Source(location, text, settings)) != null) {
-            throw new ScenarioException(location, "a second scenario with the name '" + name + "'");
-        }
-    }
-
-    private static List<Path> files(String source, Path directory) {
-        try (Stream<Path> list = Files.list(directory)) {
-            List<Path> files = list.filter(file -> file.getFileName().toString().matches(".*\\.ya?ml"))
-                    .sorted()
-                    .toList();
-            if (files.isEmpty()) {
-                throw new ScenarioException(source, "no scenario file (*.yaml) in this directory");
-            }
-            return files;
-        } catch (IOException e) {
-            throw new ScenarioException(source, "the directory cannot be read: " + IoReason.of(e));
+        Source first = byName.putIfAbsent(name, new Source(location, text, settings));
+        if (first != null) {
+            throw new ScenarioException(
+                    location, "a second scenario with the name '" + name + "'; the first is " + first.location);
         }
     }
 }

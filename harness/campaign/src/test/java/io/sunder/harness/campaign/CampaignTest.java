@@ -52,7 +52,7 @@ class CampaignTest {
     }
 
     private Campaign campaign(String seeds, String... sources) {
-        return new Campaign(List.of(sources), Seeds.parse(seeds), directory.resolve("results"));
+        return new Campaign(List.of(sources), directory.resolve("results")).seeds(Seeds.parse(seeds));
     }
 
     @Test
@@ -142,7 +142,8 @@ class CampaignTest {
     void eachCaseGoesToOneShardAndEachShardGetsEveryScenario() throws InterruptedException {
         String[] scenarios = {"quickstart", "vacuous", "unclean-election"};
         for (int number = 1; number <= 3; number++) {
-            Campaign shard = new Campaign(List.of(scenarios), Seeds.parse("1..4"), directory.resolve("shard" + number));
+            Campaign shard =
+                    new Campaign(List.of(scenarios), directory.resolve("shard" + number)).seeds(Seeds.parse("1..4"));
             assertThat(run(shard.shard(new WorkShard(number, 3))).results())
                     .hasSize(4)
                     .extracting(result -> result.key().scenario())

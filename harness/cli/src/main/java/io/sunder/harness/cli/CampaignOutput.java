@@ -172,7 +172,9 @@ public final class CampaignOutput implements ResultListener {
                     Rank.ESSENTIAL,
                     "missing",
                     notRun + " of " + report.plan().entries().size() + " runs not done"
-                            + (Merge.isMerged(directory) ? "" : "; run the command again to resume"));
+                            + (Merge.isMerged(directory)
+                                    ? ""
+                                    : "; to resume, repeat the command with --folder " + NextCommands.word(directory)));
         }
         summary.addAll(Rank.ESSENTIAL, "missing", report.shortfalls(), 2);
         String tickets = report.results().stream()

@@ -60,41 +60,43 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = {"Tests whether Kafka keeps its guarantees when networks, nodes and disks fail.", ""},
         subcommands = CommandLine.HelpCommand.class)
 public final class Main implements Runnable {
+    private static final String MAIN_JOBS = """
+            Test your settings every night in CI:
+              sunder init scenarios/my.yaml        write a scenario
+              sunder run scenarios/ --seeds 1..10  run all of yours, ten times each
+            Reproduce a bug under a network partition:
+              sunder run network-partition         run one of 'sunder list scenarios'
+              sunder report open latest            see what happened
+              sunder shrink latest                 reduce a failed run to what it needs
+            Analyse a saved history:
+              sunder check history.jsonl           print its verdict
+              sunder explain history.jsonl         explain its first violation
+
+            """;
+
     private static final String FOOTER = """
 
             'sunder help COMMAND' shows the options and subcommands of a command.
             In a checkout, 'sunder selftest' and 'sunder bench' test and measure Sunder.
 
-            First steps:
-              sunder run             run the quickstart on a real Kafka cluster
-              sunder report open     open the HTML report of the latest run
-              sunder list scenarios  choose another scenario for 'sunder run'
-              sunder init            write a scenario of your own
-
-            Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 unknown,
+            Exit codes: 0 passed, 1 failed (a guarantee was violated), 2 unknown,
                         254 invalid arguments or input, 255 harness error.""";
 
-    private static final CommandGroup ANALYSE = new CommandGroup(
-            "Analyse",
-            List.of(
-                    CheckCommand.class,
-                    ExplainCommand.class,
-                    ReportCommand.class,
-                    ImportCommand.class,
-                    ExportCommand.class));
+    private static final List<Class<?>> ANALYSIS = List.of(
+            CheckCommand.class, ExplainCommand.class, ReportCommand.class, ImportCommand.class, ExportCommand.class);
 
     private static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
-                    "Run", List.of(RunCommand.class, UpCommand.class, FaultCommand.class, BrokerCommand.class)),
-            new CommandGroup(
-                    "Search",
+                    "Run",
                     List.of(
-                            CampaignCommand.class,
+                            RunCommand.class,
                             ReplayCommand.class,
                             ShrinkCommand.class,
-                            MergeCommand.class,
-                            BaselineCommand.class)),
-            ANALYSE,
+                            UpCommand.class,
+                            FaultCommand.class,
+                            BrokerCommand.class)),
+            new CommandGroup("Analyse", ANALYSIS),
+            new CommandGroup("Manage results", List.of(BaselineCommand.class, MergeCommand.class)),
             new CommandGroup(
                     "Set up", List.of(InitCommand.class, DoctorCommand.class, ListCommand.class, SetupCommand.class)));
 
@@ -184,7 +186,7 @@ public final class Main implements Runnable {
 
     static int execute(String... arguments) {
         // Building all commands would take a large part of the time of a short analysis.
-        List<Class<?>> analysis = ANALYSE.commands().stream()
+        List<Class<?>> analysis = ANALYSIS.stream()
                 .filter(type -> arguments.length > 0 && name(type).equals(arguments[0]))
                 .toList();
         return (analysis.isEmpty() ? commandLine() : commandLine(analysis)).execute(withHelpOption(arguments));
@@ -223,10 +225,14 @@ public final class Main implements Runnable {
         command.setUsageHelpAutoWidth(true);
         command.setCaseInsensitiveEnumValuesAllowed(true);
         HelpLayout.install(command);
-        // Set last and on the root only, so that subcommands inherit neither the footer nor the grouped list.
+        // Set last and on the root only, so that subcommands do not inherit the main jobs, the grouped list or the
+        // footer.
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(usage.sectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
+        IHelpSectionRenderer description =
+                Objects.requireNonNull(sections.get(UsageMessageSpec.SECTION_KEY_DESCRIPTION));
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> description.render(help) + MAIN_JOBS);
         usage.sectionMap(sections).commandListHeading("").footer(FOOTER.split("\n", -1));
         return command;
     }

@@ -1,45 +1,15 @@
 package io.sunder.harness.cli;
 
+import io.sunder.harness.campaign.ScenarioDirectory;
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.PlannedRun;
-import io.sunder.harness.campaign.runs.RunKey;
-import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.cli.option.DebugOptions;
-import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.option.GracefulShutdown;
-import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
-import io.sunder.harness.decision.Decision;
-import io.sunder.harness.decision.RunItem;
-import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.harness.run.Validation;
-import io.sunder.harness.run.plan.Interruption;
-import io.sunder.harness.run.plan.Interruption.StoppedException;
-import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.run.plan.Runtimes;
-import io.sunder.harness.runner.RunResult;
-import io.sunder.harness.runner.ScenarioRunner;
-import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.harness.scenario.ExpectedVerdict;
-import io.sunder.harness.scenario.RecordedSchedule;
-import io.sunder.harness.scenario.ReproducedBug;
-import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioLibrary;
-import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.histories.history.SunderException;
-import io.sunder.histories.verdict.Printable;
-import io.sunder.workloads.time.Clock;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,12 +17,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code sunder run}: runs one scenario on a new cluster and prints the verdict. */
+/** {@code sunder run}: chooses between a {@link SingleRun}, a {@link CampaignRun} and a {@link DryRun}. */
 @Command(
         name = "run",
         description = {
-            "Runs a scenario on a cluster and checks its history.",
+            "Runs scenarios on a cluster and checks their histories.",
             "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
+            "Several scenarios, a directory or --seeds make a campaign, which ends with a summary of its runs.",
             ""
         },
         footer = {
@@ -63,186 +34,86 @@ import picocli.CommandLine.Spec;
             "  sunder run --target kafka:4.3.1 --seed 7",
             "  sunder run quickstart --print > my.yaml",
             "  sunder run my.yaml --property replica.lag.time.max.ms=5000",
-            "  sunder run kafka-missed-epoch --runtime simulation",
             "  sunder run my.yaml --runtime simulation --watch",
             "  sunder run defect-kip-101 --defect KIP-101",
+            "  sunder run scenarios/ --dry-run",
+            "  sunder run scenarios/ --seeds 1..50 --budget 2h --folder tonight",
+            "",
+            "A run passes if it has the verdict that its scenario expects, apart from known findings.",
+            "Exit code: 1 if a run failed, else 255 after harness errors, else 2 if a verdict is unknown,",
+            "runs are missing, or a comparison with the reference is undecided, else 0.",
             "",
             "Ctrl-C heals all faults, checks the history and stops all nodes; the verdict is then unknown or invalid."
         })
 final class RunCommand implements Callable<Integer> {
+    private static final String DEFAULT_SCENARIO = "quickstart";
+
     @Spec
     private CommandSpec command = CommandSpec.create();
 
     @Parameters(
-            arity = "0..1",
+            arity = "0..*",
             paramLabel = "SCENARIO",
-            description = "A scenario file, or a name from the library (default: ${DEFAULT-VALUE}).")
-    private String scenario = "quickstart";
+            description = "Scenario files, directories of them, or names from the library (default: " + DEFAULT_SCENARIO
+                    + "). A directory includes its subdirectories.")
+    private List<String> sources = new ArrayList<>();
 
     @Mixin
     private RunOptions options = new RunOptions();
 
     @Option(
-            names = "--keep-data",
-            description =
-                    "Keep and dump the brokers' log segments in full, whatever their size. On an existing cluster, keep the run's topics.")
-    private boolean keepData;
-
-    @Option(
-            names = "--print",
-            description = "Validate the scenario, apply the options, and print it as YAML without running it.")
-    private boolean print;
-
-    @Option(
-            names = "--watch",
-            description = "Run the scenario again, with the same seed, whenever its file is saved. Ctrl-C ends the"
-                    + " command, with the exit code of the last try.")
-    private boolean watch;
+            names = "--dry-run",
+            description = "Run nothing. Report the errors and warnings of each scenario, and list the commands,"
+                    + " programs, images and servers that it uses. Exit code: 0 if all are valid, otherwise 254.")
+    private boolean dryRun;
 
     @Mixin
     private SharedOptions.BaselineOption baseline = new SharedOptions.BaselineOption();
 
     @Mixin
-    private DebugOptions debug = new DebugOptions();
-
-    @Mixin
     private VerbosityOptions verbosity = new VerbosityOptions();
 
-    /** A scenario's text, its content before the options were applied, and the run that results from both. */
-    private record ResolvedScenario(String text, Scenario asWritten, RunSettings settings) {}
+    @Mixin
+    private SingleRun.Options single = new SingleRun.Options();
+
+    @Mixin
+    private CampaignRun.Options campaign = new CampaignRun.Options();
 
     @Override
     public Integer call() throws InterruptedException {
+        if (Stream.of(dryRun, single.print, single.watch).filter(given -> given).count() > 1) {
+            throw new UsageException("give at most one of --dry-run, --print and --watch");
+        }
+        if (sources.contains("")) {
+            throw new UsageException("the name of a scenario is empty");
+        }
+        verbosity.validate();
         Baseline known = baseline.read();
-
-        if (watch) {
-            return watch(known);
-        }
-        ResolvedScenario resolved = resolve(ScenarioLibrary.resolve(scenario));
-        if (print) {
-            Validation.require(resolved.settings);
-            Scenario effective = resolved.settings.scenario();
-            // Prefer the original text, which has the author's comments.
-            System.out.print(describes(resolved.text, effective) ? resolved.text : ScenarioWriter.text(effective));
-            return ExitCode.VALID;
-        }
-        resolved.settings.runtime().expectFewRuns();
-        Interruption stop = new Interruption();
-        try (Console console = verbosity.open();
-                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            return execute(resolved, known, console, stop, shutdown);
-        }
+        return isCampaign() ? runCampaign(known) : runOnce(known);
     }
 
-    private ResolvedScenario resolve(String text) {
-        Scenario asWritten = options.overrides.parse(scenario, text);
-        RunSettings settings = options.settings(options.applyTo(asWritten), asRun(text));
-        return new ResolvedScenario(text, asWritten, debug.applyTo(settings));
+    private boolean isCampaign() {
+        return campaign.seeds.isPresent()
+                || sources.size() > 1
+                || sources.stream()
+                        .anyMatch(source -> ScenarioDirectory.of(source).isPresent());
     }
 
-    /** Runs the scenario now and after each save, until a signal arrives. A save does not abort the current run. */
-    private int watch(Baseline known) throws InterruptedException {
-        Path file = fileToWatch();
-        WatchedFile watched = new WatchedFile(file);
-        Interruption stop = new Interruption();
-        try (Console console = verbosity.open();
-                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
-            do {
-                shutdown.exitWith(ExitCode.UNKNOWN);
-                Runtimes.all().forEach(ClusterRuntime::forgetLocalBuilds);
-                try {
-                    execute(resolve(ScenarioFile.text(file)), known, console, stop, shutdown);
-                } catch (SunderException e) {
-                    console.endPhase();
-                    System.err.println("sunder: " + e.getMessage());
-                    shutdown.exitWith(ExitCode.of(e));
-                }
-                if (!stop.isRequested()) {
-                    console.print("\nwatching  " + scenario + "; save it to run it again, or press Ctrl-C\n");
-                }
-            } while (watched.awaitSave(stop));
-            int last = shutdown.exitCode();
-            return shutdown.exitWith(watched.hasUnreportedSave() ? ExitCode.worse(last, ExitCode.UNKNOWN) : last);
+    private int runOnce(Baseline known) throws InterruptedException {
+        campaign.refuseIn(command, "give several scenarios, a directory, or --seeds");
+        String scenario = sources.isEmpty() ? DEFAULT_SCENARIO : sources.get(0);
+        return dryRun
+                ? new DryRun(options, single.debug).check(List.of(scenario))
+                : new SingleRun(command, scenario, options, single, verbosity).run(known);
+    }
+
+    private int runCampaign(Baseline known) throws InterruptedException {
+        single.refuseIn(command, "give one scenario, without --seeds");
+        // A script whose list of scenarios is empty must not pass by testing the default one.
+        if (sources.isEmpty()) {
+            throw new UsageException("--seeds needs a scenario, as in 'sunder run quickstart --seeds 1..3'");
         }
-    }
-
-    private Path fileToWatch() {
-        if (print) {
-            throw new UsageException("--watch cannot be combined with --print");
-        }
-        Path file = Path.of(scenario);
-        if (!Files.isRegularFile(file)) {
-            throw new UsageException("--watch needs a scenario file, but " + scenario
-                    + (ScenarioLibrary.text(scenario).isPresent()
-                            ? " is in the library; copy it with: "
-                                    + NextCommands.command("run " + scenario + " --print > my.yaml")
-                            : " is not a file"));
-        }
-        return file;
-    }
-
-    /**
-     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not
-     * record the runtime and link engine of an earlier run, which only a replay uses.
-     */
-    private boolean describes(String text, Scenario effective) {
-        try {
-            return ScenarioFile.parse(scenario, text).equals(effective) && !RecordedSchedule.isRecorded(scenario, text);
-        } catch (ScenarioException e) {
-            return false; // the text is valid only with the options, such as more brokers
-        }
-    }
-
-    /** Runs the scenario. The output and the exit code are produced here, before a signal may end the JVM. */
-    private int execute(
-            ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
-            throws InterruptedException {
-        RunSettings settings = resolved.settings;
-        console.print("scenario  " + settings.scenario().name() + " on "
-                + settings.cluster().target() + ", seed " + settings.scenario().seed());
-        options.overrides
-                .tooLate(resolved.asWritten)
-                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
-        debug.announce(console);
-        try {
-            RunResult result = new ScenarioRunner(settings, console, stop, Clock.system())
-                    .keepingData(keepData)
-                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
-                    .execute(Instant.now());
-            RunOutput.printSequel(console, result.directory(), result.verdict());
-            return shutdown.exitCode();
-        } catch (StoppedException e) {
-            console.result("sunder: " + e.getMessage());
-            return shutdown.exitWith(ExitCode.UNKNOWN);
-        } catch (RuntimeException e) {
-            shutdown.exitWith(ExitCode.HARNESS);
-            if (stop.isRequested()) {
-                console.result("sunder: " + e.getMessage());
-            }
-            throw e;
-        }
-    }
-
-    /** Prints the verdict, and returns its exit code. */
-    private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
-        RunSettings settings = resolved.settings;
-        RunKey key = PlannedRun.of(settings).key();
-        ExpectedVerdict expected = settings.scenario().expected();
-        RunSummary classified = RunSummary.of(key, expected, result).against(known);
-        Decision decision = Decision.of(List.of(
-                RunItem.of(result.verdict(), expected, classified.findings().groups())));
-        RunOutput output = new RunOutput(console, result.verdict(), decision);
-        ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
-        output.expecting(expected).comparing(classified, known).printVerdict(result.directory());
-        return ExitCode.of(decision);
-    }
-
-    /** Prepends the command line to the scenario's text, so that the run directory records what was run. */
-    private String asRun(String text) {
-        List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
-                .map(SecretSettings::masked)
-                .map(Printable::line)
-                .toList();
-        return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
+        CampaignRun run = new CampaignRun(command, sources, options, campaign, known);
+        return dryRun ? new DryRun(options, single.debug).check(sources) : run.run(verbosity);
     }
 }

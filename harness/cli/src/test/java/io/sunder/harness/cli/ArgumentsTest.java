@@ -69,11 +69,10 @@ class ArgumentsTest {
             run --nemesis-interval 3s             | --nemesis-interval requires --nemesis
             run --nemesis kill --time-limit 4s    | random faults need a time limit of more than 4s, not 4s
             run --nemesis kill --nemesis-interval 3ms | must be at least 100 ms
-            campaign quickstart --seed 7          | --seed is for a single run; use --seeds in a campaign
+            campaign quickstart                   | did you mean 'sunder run'?
             run --property listeners=x            | the property listeners cannot be set
             run --property ssl.key.password=[hidden] | ssl.key.password (--property ssl.key.password=VALUE
             run --property foo                    | is not of the form NAME=VALUE
-            run /                                 | /: is a directory; a scenario file was expected
             run --toxiproxy abc                   | is not an executable toxiproxy-server
             run --runtime process --toxiproxy container | --toxiproxy container: requires nodes in containers
             run --runtime docker --toxiproxy 127.0.0.1:8474 | which containers cannot reach
@@ -101,14 +100,14 @@ class ArgumentsTest {
             run --nemesis kil                     | did you mean 'kill'?
             run --defect KIP-102                  | did you mean 'KIP-101'?
             run --target kafak:4.3.1              | did you mean 'kafka'?
-            campaign quikstart                    | did you mean 'quickstart'?
+            run quikstart --seeds 1               | did you mean 'quickstart'?
             explain slice x.jsonl --anomaly lost-writes | did you mean 'lost-write'?
             list scenario                         | did you mean 'scenarios'?
             run --print --brokers 2               | replication factor 3 needs as many brokers
             run --target kafka:3.2.3              | Sunder needs Kafka 3.3 or later
-            campaign quickstart --target kafka:3.2.3 | Sunder needs Kafka 3.3 or later
+            run quickstart --seeds 1 --target kafka:3.2.3 | Sunder needs Kafka 3.3 or later
             list everything                       | 'everything' cannot be listed
-            check a.jsonl scenario quickstart     | 'scenario' is a subcommand and must directly follow 'check'
+            check a.jsonl client java             | 'client' is a subcommand and must directly follow 'check'
             report --store elsewhere open         | 'open' is a subcommand and must directly follow 'report'
             runn                                  | did you mean 'sunder run'?
             opne latest                           | did you mean 'sunder report open'?
@@ -171,7 +170,7 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"run --print", "run --store ~store", "campaign quickstart --folder ~store", "up --store ~store"})
+    @CsvSource({"run --print", "run --store ~store", "run quickstart --seeds 1 --folder ~store", "up --store ~store"})
     void everyCommandRefusesAnEngineThatDoesNotFitTheRuntime(String command) {
         Invocation.of(folder, command + " --runtime process --toxiproxy container")
                 .expect(ExitCode.USAGE, "--toxiproxy container: requires nodes in containers");
@@ -251,8 +250,8 @@ class ArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "check scenario quickstart, --debug check scenario quickstart",
-        "check scenario quickstart, check --debug scenario quickstart",
+        "check client --help, --debug check client --help",
+        "check client --help, check --debug client --help",
         "explain dump --help, help explain dump"
     })
     void debugAndHelpWorkWithNestedCommands(String plain, String other) {
@@ -267,13 +266,12 @@ class ArgumentsTest {
         Path node = Files.writeString(folder.resolve("node.yaml"), "{name: a, faults: [{at: 1s, kill: 7}]}");
         Path target = Files.writeString(folder.resolve("target.yaml"), "{name: b, target: kafak}");
 
-        Ended ended = sunder("check", "scenario", node.toString(), target.toString(), "quickstart");
+        Ended ended = sunder("run", "--dry-run", node.toString(), target.toString(), "quickstart");
 
         assertEquals(ExitCode.USAGE, ended.exitCode(), ended.output());
         for (String expected : List.of("node.yaml:1:", "there is no node 7", "unknown target", "quickstart: ok")) {
             assertTrue(ended.output().contains(expected), ended.output());
         }
-        assertEquals(ExitCode.VALID, sunder("check", "scenario", "quickstart").exitCode());
-        assertEquals(ExitCode.USAGE, sunder("check", "scenario").exitCode());
+        assertEquals(ExitCode.VALID, sunder("run", "--dry-run", "quickstart").exitCode());
     }
 }

@@ -45,7 +45,7 @@ class CampaignIT {
 
     private static final String KILLED = "nightly/runs/calm/20261204T220000.001Z";
 
-    private static final String[] COMMAND = {"campaign", "scenarios", "--seeds", "1..2", "--folder", "nightly"};
+    private static final String[] COMMAND = {"run", "scenarios", "--seeds", "1..2", "--folder", "nightly"};
 
     @TempDir
     private Path folder;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("ci")
 class DamagedStateTest {
-    private static final String CAMPAIGN = "campaign vacuous --target target-broker --seeds 1 --budget 0s --folder ~w";
+    private static final String CAMPAIGN = "run vacuous --target target-broker --seeds 1 --budget 0s --folder ~w";
 
     @TempDir
     Path directory;

@@ -43,7 +43,8 @@ class FalseGreensTest {
     }
 
     private Invocation campaign(String options) {
-        return sunder("campaign ~a.yaml --budget 0s --folder ~c " + options);
+        return sunder("run ~a.yaml --budget 0s --folder ~c " + options
+                + (options.contains("--seeds") ? "" : " --seeds 1..3"));
     }
 
     private void pass(String folder, String scenario, long... seeds) {

@@ -66,7 +66,7 @@ class ForeignRunTest {
                 "shrink ~run",
                 "run ~run/schedule.yaml --store ~store",
                 "up ~run/schedule.yaml --store ~store -- true",
-                "campaign ~run/schedule.yaml --folder ~campaign"
+                "run ~run/schedule.yaml --seeds 1 --folder ~campaign"
             })
     void everyCommandListsTheProgramsAndRunsNothing(String command) {
         assertEquals(ExitCode.USAGE, sunder(command));
@@ -78,8 +78,6 @@ class ForeignRunTest {
     void theEngineOfAScheduleIsAProgramToo() throws IOException {
         Files.writeString(run.resolve("schedule.yaml"), "name: harmless\nrun: {toxiproxy: program ./program}\n");
         assertEquals(ExitCode.USAGE, sunder("replay ~run --store ~store"));
-        assertThat(output).contains("link engine: program ./program");
-        assertEquals(ExitCode.VALID, sunder("check scenario ~run/schedule.yaml"));
         assertThat(output).contains("link engine: program ./program");
     }
 
@@ -109,11 +107,18 @@ class ForeignRunTest {
             strings = {
                 "run ~copy/a.yaml --store ~store",
                 "up ~copy/a.yaml --store ~store -- true",
-                "campaign ~copy --folder ~campaign"
+                "run ~copy --folder ~campaign"
             })
     void aScenarioThatWasCopiedOutOfItsRunNeedsTheFlagToo(String command) throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("copy")).resolve("a.yaml"), schedule);
         everyCommandListsTheProgramsAndRunsNothing(command);
+    }
+
+    @Test
+    void aDryRunListsTheProgramsAndNeitherNeedsNorGivesConsent() {
+        assertEquals(ExitCode.VALID, sunder("run ~run/schedule.yaml --dry-run"), output);
+        assertThat(output).contains("command  client: touch " + folder + "/ran");
+        everyCommandListsTheProgramsAndRunsNothing("run ~run/schedule.yaml --store ~store");
     }
 
     @Test

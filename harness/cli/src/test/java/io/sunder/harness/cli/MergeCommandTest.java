@@ -31,7 +31,12 @@ class MergeCommandTest {
     }
 
     private void start(String name, String options) {
-        assertEquals(ExitCode.UNKNOWN, sunder("campaign quickstart --budget 0s --folder ~" + name + " " + options));
+        assertEquals(ExitCode.UNKNOWN, campaign(name, options));
+    }
+
+    private int campaign(String name, String options) {
+        String seeds = options.contains("--seeds") ? " " : " --seeds 1..3 ";
+        return sunder("run quickstart --budget 0s --folder ~" + name + seeds + options);
     }
 
     private void addResult(String name, String scenario, long seed, Status status) throws IOException {
@@ -47,7 +52,7 @@ class MergeCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"0/3", "4/3", "1/0", "3", "a/b", "1/99999999999", "2/2 --seeds 1"})
     void anInvalidShardIsRefused(String shard) {
-        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard " + shard));
+        assertEquals(ExitCode.USAGE, campaign("a", "--shard " + shard));
     }
 
     @Test
@@ -55,7 +60,7 @@ class MergeCommandTest {
         start("a", "--shard 1/2");
         addResult("a", "quickstart", 1, Status.VALID);
         addResult("a", "quickstart", 3, Status.VALID);
-        assertEquals(ExitCode.VALID, sunder("campaign quickstart --budget 0s --folder ~a --shard 1/2"));
+        assertEquals(ExitCode.VALID, campaign("a", "--shard 1/2"));
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a --folder ~all"));
         start("b", "--shard 2/2");
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~a ~b --folder ~all"));
@@ -105,9 +110,9 @@ class MergeCommandTest {
         start("a", "--shard 1/2");
         addResult("a", "quickstart", 1, Status.INVALID);
         assertEquals(ExitCode.USAGE, sunder("merge ~a --folder ~a"));
-        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~a --shard 2/2"));
+        assertEquals(ExitCode.USAGE, campaign("a", "--shard 2/2"));
         assertEquals(ExitCode.INVALID, sunder("merge ~a --folder ~all"));
-        assertEquals(ExitCode.USAGE, sunder("campaign quickstart --budget 0s --folder ~all --fresh"));
+        assertEquals(ExitCode.USAGE, campaign("all", "--fresh"));
         assertThat(folder.resolve("a").resolve(RUN)).exists();
     }
 }

@@ -44,7 +44,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param claim what to check even though the configuration does not guarantee it
  * @param faults the schedule
  * @param nemesis the generator of additional random faults, if any
- * @param expected the result that a campaign accepts
+ * @param expected the result with which a run passes
  */
 public record Scenario(
         String name,

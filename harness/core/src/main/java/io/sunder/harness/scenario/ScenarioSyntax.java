@@ -152,7 +152,7 @@ public final class ScenarioSyntax {
                     "claim",
                     ClaimSyntax.SYNTAX,
                     "Guarantees that must hold whatever the settings permit, as in [durability], or settings that the checks assume, as in {acks: all}."),
-            key("expect", ExpectedVerdict.SYNTAX, "The verdict that a campaign accepts.")
+            key("expect", ExpectedVerdict.SYNTAX, "The verdict with which a run passes.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
             option("runtime"),

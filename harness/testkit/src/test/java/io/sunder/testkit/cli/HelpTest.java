@@ -9,7 +9,6 @@ import io.sunder.harness.cli.Main;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,11 +46,16 @@ class HelpTest {
         String help = Main.commandLine().getUsageMessage();
         assertThat(help)
                 .containsSubsequence(
+                        "every night",
+                        "  sunder run scenarios/",
+                        "Reproduce a bug",
+                        "Analyse a saved history",
+                        "  sunder check ",
+                        "  --debug",
                         "Run:",
                         "  run ",
-                        "  broker ",
-                        "Search:",
                         "  shrink ",
+                        "  broker ",
                         "Analyse:",
                         "  check ",
                         "Set up:",
@@ -95,11 +99,16 @@ class HelpTest {
     }
 
     @Test
-    void aCampaignOffersNoSingleSeed() {
-        Map<String, CommandLine> commands = Main.commandLine().getSubcommands();
-
-        assertTrue(commands.get("run").getUsageMessage().contains("--seed=N"));
-        assertFalse(commands.get("campaign").getUsageMessage().contains("--seed="));
+    void theOptionsOfRunAreListedByItsForms() {
+        assertThat(Main.commandLine().getSubcommands().get("run").getUsageMessage())
+                .containsSubsequence(
+                        "  --seed=",
+                        "Only for a single run:",
+                        "  --debugger=",
+                        "  --watch",
+                        "Only for a campaign:",
+                        "  --jobs=",
+                        "  --seeds=");
     }
 
     /** Picocli treats help texts as format strings, and prints a warning for a lone percent sign. */

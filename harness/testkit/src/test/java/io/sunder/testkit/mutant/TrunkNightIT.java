@@ -61,7 +61,7 @@ class TrunkNightIT {
         Files.writeString(directory.resolve("scenario.yaml"), mutant.scenarioText());
 
         String output =
-                compare(trunk, "campaign", "scenario.yaml", "--seeds=1", "--property=sunder.defect=" + mutant.name());
+                compare(trunk, "run", "scenario.yaml", "--seeds=1", "--property=sunder.defect=" + mutant.name());
 
         assertThat(outcome()).as(output).isEqualTo("failed");
         assertThat(output).contains("FAILED  regression: premature-commit in orders;", "6 of 6 on your build");
@@ -71,7 +71,7 @@ class TrunkNightIT {
     void aBugWithoutARecognizerIsIdenticalOnABuildThatIsOnlyRelabelled() throws IOException, InterruptedException {
         String relabelled = TrunkStandIn.build(RELEASE, directory.resolve("trunk"), false);
 
-        String output = compare(relabelled, "campaign", "kafka-empty-follower", "--seeds=1");
+        String output = compare(relabelled, "run", "kafka-empty-follower", "--seeds=1");
 
         assertThat(outcome()).as(output).isEqualTo("passed");
         assertThat(output).contains("the run is identical on " + RELEASE);

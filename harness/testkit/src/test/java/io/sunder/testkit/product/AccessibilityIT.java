@@ -37,7 +37,7 @@ class AccessibilityIT {
         var ended = SunderProcess.run(
                 folder,
                 Duration.ofMinutes(10),
-                "campaign",
+                "run",
                 "kafka-missed-epoch",
                 "acks-1-leader-lost",
                 "--runtime=simulation",

@@ -128,7 +128,8 @@ public final class HistorySource {
         if (isScenario(opened.bytes)) {
             opened.bytes.close();
             throw error(
-                    0, "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --print' only checks it");
+                    0,
+                    "this is a scenario, not a history; 'sunder run' runs it, 'sunder run --dry-run' only checks it");
         }
         return isEdn(opened.bytes)
                 ? new EdnFeed(where, new EdnRows(opened.bytes), opened.decompressed::truncation)

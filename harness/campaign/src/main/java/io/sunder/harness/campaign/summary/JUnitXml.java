@@ -74,7 +74,7 @@ public final class JUnitXml {
             elements.add("error");
         }
         xml.writeStartElement("testsuite");
-        xml.writeAttribute("name", "sunder campaign");
+        xml.writeAttribute("name", "sunder");
         xml.writeAttribute("tests", Integer.toString(elements.size()));
         xml.writeAttribute("failures", Integer.toString(Collections.frequency(elements, "failure")));
         xml.writeAttribute("errors", Integer.toString(Collections.frequency(elements, "error")));

@@ -39,7 +39,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** {@code sunder check}: checks saved histories, without a cluster. */
 @Command(
         name = "check",
-        subcommands = {CheckScenarioCommand.class, CheckClientCommand.class},
+        subcommands = CheckClientCommand.class,
         description = {
             "Checks saved histories and prints their verdicts.",
             "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",

@@ -62,7 +62,18 @@ public final class HelpLayout {
     }
 
     private static String options(Help help) {
-        return help.commandSpec().options().stream()
+        List<OptionSpec> general = new ArrayList<>(help.commandSpec().options());
+        StringBuilder groups = new StringBuilder();
+        for (OptionGroup group : OptionGroup.of(help.commandSpec())) {
+            List<OptionSpec> own = group.optionsIn(help.commandSpec());
+            general.removeAll(own);
+            groups.append("\nOnly for " + group.form() + ":\n").append(rows(help, own));
+        }
+        return rows(help, general) + groups;
+    }
+
+    private static String rows(Help help, List<OptionSpec> options) {
+        return options.stream()
                 .filter(option -> !option.hidden())
                 .sorted(Comparator.comparing(OptionSpec::longestName))
                 .map(option -> row(help, name(option), option))

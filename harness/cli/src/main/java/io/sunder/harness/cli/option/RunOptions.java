@@ -17,7 +17,7 @@ public final class RunOptions {
     private Optional<Long> seed = Optional.empty();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    public StoreOption store = new StoreOption();
 
     @Mixin
     public RuntimeOptions runtime = new RuntimeOptions();

@@ -124,8 +124,7 @@ public final class ScenarioOverrides {
             written.set(settings);
             return cluster(settings);
         });
-        trust.policy()
-                .require(source, text, Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
+        trust.require(source, text, Privileges.of(scenario.withCluster(Objects.requireNonNull(written.get()))));
         return scenario;
     }
 

@@ -2,6 +2,7 @@ package io.sunder.harness.cli.option;
 
 import io.sunder.harness.io.yaml.Suggestion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -9,6 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Suggests commands for a word that is not accepted. Picocli's own suggestions do not search subcommands. */
 public final class SimilarCommands {
+    /** Words for what a command does, which its name does not resemble. */
+    private static final Map<String, String> SYNONYMS = Map.of("campaign", "run");
+
     private SimilarCommands() {}
 
     /**
@@ -20,7 +24,8 @@ public final class SimilarCommands {
         Optional<String> nearest = typed.startsWith("-")
                 ? Optional.of(typed.replaceFirst("^-+", ""))
                 : Suggestion.nearest(
-                        typed, commands.stream().map(CommandSpec::name).toList());
+                        SYNONYMS.getOrDefault(typed, typed),
+                        commands.stream().map(CommandSpec::name).toList());
         return commands.stream()
                 .filter(command -> nearest.filter(command.name()::equals).isPresent())
                 .map(CommandSpec::qualifiedName)

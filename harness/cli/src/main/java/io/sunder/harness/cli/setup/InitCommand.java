@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class InitCommand implements Runnable {
     private static final String TEMPLATE = """
-            # Check this file with 'sunder check scenario FILE', and run it with 'sunder run FILE'.
+            # Check this file with 'sunder run --dry-run FILE', and run it with 'sunder run FILE'.
             name: '%s'
             about: A follower stops receiving records, and then its leader is killed.
 

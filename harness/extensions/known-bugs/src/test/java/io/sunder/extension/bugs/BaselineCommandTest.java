@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The commands with a baseline. The real commands create the campaigns with a budget of zero; the tests add results.
  */
 class BaselineCommandTest {
-    private static final String CAMPAIGN = "campaign quickstart --seeds 1..2 --budget 0s --folder ~night";
+    private static final String CAMPAIGN = "run quickstart --seeds 1..2 --budget 0s --folder ~night";
 
     @TempDir
     private Path folder;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CompletionTest {
     /** The text before the bar is typed, and Tab must add the text after it. */
     private static final List<String> LINES = List.of(
-            "sunder camp|aign",
+            "sunder shr|ink",
             "sunder bro|ker",
             "sunder setup im|ages",
             "sunder run quick|start",
@@ -31,10 +31,10 @@ class CompletionTest {
             "sunder run --seed 7 quick|start",
             "sunder run defect-kip-101 --defect KIP-1|01",
             "sunder run --nemesis ki|ll",
-            "sunder campaign quickstart isr-|flapping",
+            "sunder run quickstart isr-|flapping",
             "sunder check lat|est",
             "sunder check my-h|istory.jsonl",
-            "sunder campaign --compare my-h|istory.jsonl",
+            "sunder run --compare my-h|istory.jsonl",
             "sunder explain slice --anom|aly",
             "sunder list def|ects",
             "sunder setup completion f|ish");

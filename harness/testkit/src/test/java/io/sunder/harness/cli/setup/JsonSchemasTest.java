@@ -196,7 +196,7 @@ class JsonSchemasTest {
         String reference = Files.readAllLines(file).get(0).replace("# yaml-language-server: $schema=", "");
         Schema beside = VALIDATOR.getSchema(JSON.readTree(file.resolveSibling(reference)));
         assertThat(errors(beside, Files.readString(file))).isEmpty();
-        assertThat(Invocation.of(directory, "check scenario ~" + name).output().strip())
+        assertThat(Invocation.of(directory, "run --dry-run ~" + name).output().strip())
                 .isEqualTo(file + ": ok");
     }
 
@@ -207,7 +207,7 @@ class JsonSchemasTest {
                 "name: a\nfaults: [{at: 1s, stall: leader(orders-1)-to-follower(orders-1)}]");
         String meant = "'stall: {from: follower(orders-1), to: leader(orders-1), direction: response}'";
 
-        Invocation.of(directory, "check scenario ~a.yaml").expect(ExitCode.VALID, "sunder: warning: ", meant);
+        Invocation.of(directory, "run --dry-run ~a.yaml").expect(ExitCode.VALID, "sunder: warning: ", meant);
         Invocation.of(directory, "run ~a.yaml --print").expect(ExitCode.VALID, "sunder: warning: ", meant);
     }
 

@@ -20,8 +20,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
-class CampaignCommandTest {
+class CampaignRunTest {
 
     @TempDir
     Path folder;
@@ -37,22 +38,29 @@ class CampaignCommandTest {
 
     @Test
     void invalidArgumentsAreRejectedBeforeAnythingRuns() {
-        assertEquals(ExitCode.USAGE, Main.execute("campaign"));
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--jobs", "0"));
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--seed", "7"));
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--seeds", "x"));
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "nowhere"));
-        assertEquals(ExitCode.USAGE, Main.execute("campaign", "quickstart", "--keep-nodes", "-1"));
+        assertEquals(ExitCode.USAGE, Main.execute("run", "quickstart", "--seeds=1", "--jobs", "0"));
+        assertEquals(ExitCode.USAGE, Main.execute("run", "quickstart", "--seeds=1", "--seed", "7"));
+        assertEquals(ExitCode.USAGE, Main.execute("run", "quickstart", "--seeds", "x"));
+        assertEquals(ExitCode.USAGE, Main.execute("run", "nowhere", "--seeds=1"));
+        assertEquals(ExitCode.USAGE, Main.execute("run", "quickstart", "--seeds=1", "--keep-nodes", "-1"));
         assertEquals(
                 ExitCode.USAGE,
-                Main.execute("campaign", "quickstart", "--compare", folder.toString(), "--folder", folder.toString()));
+                Main.execute(
+                        "run",
+                        "quickstart",
+                        "--seeds=1",
+                        "--compare",
+                        folder.toString(),
+                        "--folder",
+                        folder.toString()));
     }
 
     @Test
     void twoCampaignsDoNotWorkInOneDirectory() {
         DirectoryLock lock = DirectoryLock.acquire(folder);
         assertEquals(
-                ExitCode.USAGE, Main.execute("campaign", "quickstart", "--budget=0s", "--folder", folder.toString()));
+                ExitCode.USAGE,
+                Main.execute("run", "quickstart", "--seeds=1", "--budget=0s", "--folder", folder.toString()));
         assertThrows(UsageException.class, () -> DirectoryLock.acquire(folder));
         lock.close();
         DirectoryLock.acquire(folder).close();
@@ -69,7 +77,7 @@ class CampaignCommandTest {
     void theCommandThatRepeatsACaseHasTheOptionsSharedWithRun() {
         CommandLine sunder = Main.commandLine();
         sunder.parseArgs(
-                "campaign",
+                "run",
                 "quickstart",
                 "--seeds",
                 "1..9",
@@ -83,14 +91,11 @@ class CampaignCommandTest {
                 "ssl.key.password=hunter2",
                 "--runtime",
                 "docker");
-        Map<String, CommandLine> commands = sunder.getSubcommands();
+        CommandSpec run = sunder.getSubcommands().get("run").getCommandSpec();
         assertEquals(
                 "--nemesis kill,stop --property a=1 --property ssl.key.password=[hidden] --runtime docker",
-                String.join(
-                        " ",
-                        CampaignCommand.sharedOptions(
-                                commands.get("campaign").getCommandSpec(),
-                                commands.get("run").getCommandSpec())));
+                String.join(" ", CampaignRun.sharedOptions(run, (CampaignRun.Options)
+                        run.mixins().get("campaign").userObject())));
     }
 
     @Test

@@ -1,0 +1,94 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.campaign.ScenarioDirectory;
+import io.sunder.harness.cli.option.DebugOptions;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.RunOptions;
+import io.sunder.harness.cluster.ClusterSpec;
+import io.sunder.harness.error.ClusterException;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.plan.Privileges;
+import io.sunder.harness.run.plan.RequestComparison;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.verdict.Printable;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code sunder run --dry-run}: validates scenarios, with the options applied. An invalid one does not stop the others. */
+final class DryRun {
+    private final RunOptions options;
+    private final DebugOptions debug;
+    private final Map<String, String> sourceByName = new HashMap<>();
+    private int exitCode = ExitCode.VALID;
+
+    DryRun(RunOptions options, DebugOptions debug) {
+        this.options = options;
+        this.debug = debug;
+        options.overrides.trust.onlyInspect();
+    }
+
+    /** Prints the result for each file, directory or name from the library, and returns the exit code. */
+    int check(List<String> sources) {
+        for (String source : sources) {
+            reportErrors(
+                    source, () -> ScenarioDirectory.of(source).ifPresentOrElse(this::checkAll, () -> checkOne(source)));
+        }
+        return exitCode;
+    }
+
+    private void checkAll(ScenarioDirectory directory) {
+        directory.describeSkipped().map(Printable::line).ifPresent(System.out::println);
+        for (Path file : directory.files()) {
+            reportErrors(file.toString(), () -> checkOne(file.toString()));
+        }
+    }
+
+    private void checkOne(String source) {
+        String text = ScenarioLibrary.resolve(source);
+        RunSettings settings =
+                debug.applyTo(options.settings(options.applyTo(options.overrides.parse(source, text)), text));
+        validate(source, settings);
+        String name = settings.scenario().name();
+        String first = sourceByName.putIfAbsent(name, source);
+        if (first != null) {
+            throw new ScenarioException(
+                    source, "a second scenario with the name '" + name + "'; the first is " + first);
+        }
+        List<Privilege> privileges = Privileges.of(settings.scenario());
+        String uses = privileges.isEmpty() ? "" : "; with your rights, it uses:\n" + Privilege.describe(privileges);
+        System.out.println(Printable.lines(source + ": ok" + uses, false));
+    }
+
+    private void reportErrors(String source, Runnable check) {
+        try {
+            check.run();
+        } catch (ScenarioException | UsageException e) {
+            String where = e instanceof UsageException ? source + ": " : "";
+            System.err.println(Printable.lines("sunder: " + where + e.getMessage(), false));
+            exitCode = ExitCode.USAGE;
+        }
+    }
+
+    /**
+     * Performs all checks that need no cluster, and prints their warnings on standard error.
+     *
+     * @throws ScenarioException if the scenario cannot run with these settings
+     */
+    static void validate(String source, RunSettings settings) {
+        try {
+            ClusterSpec cluster = settings.cluster();
+            cluster.target().requireControllers(cluster.controllers());
+        } catch (IllegalArgumentException | ClusterException e) {
+            throw new ScenarioException(source, String.valueOf(e.getMessage()));
+        }
+        Validation.require(settings);
+        RequestComparison.beforeStart(settings)
+                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + source + ": " + warning)));
+    }
+}

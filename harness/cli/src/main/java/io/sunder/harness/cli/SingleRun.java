@@ -1,0 +1,221 @@
+package io.sunder.harness.cli;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.cli.option.DebugOptions;
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.OptionGroup;
+import io.sunder.harness.cli.option.RunOptions;
+import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.yaml.SecretSettings;
+import io.sunder.harness.run.plan.Interruption;
+import io.sunder.harness.run.plan.Interruption.StoppedException;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.runner.ScenarioRunner;
+import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.RecordedSchedule;
+import io.sunder.harness.scenario.ReproducedBug;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.Printable;
+import io.sunder.workloads.time.Clock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The form of {@code sunder run} that runs one scenario once, on a new cluster, and prints the verdict. */
+final class SingleRun {
+    private final CommandSpec command;
+    private final String scenario;
+    private final RunOptions options;
+    private final Options own;
+    private final VerbosityOptions verbosity;
+
+    /** The options that a campaign does not have. */
+    static final class Options implements OptionGroup {
+        @Option(
+                names = "--keep-data",
+                description =
+                        "Keep and dump the brokers' log segments in full, whatever their size. On an existing cluster, keep the run's topics.")
+        private boolean keepData;
+
+        @Option(
+                names = "--print",
+                description = "Validate the scenario, apply the options, and print it as YAML without running it.")
+        boolean print;
+
+        @Option(
+                names = "--watch",
+                description = "Run the scenario again, with the same seed, whenever its file is saved. Ctrl-C ends the"
+                        + " command, with the exit code of the last try.")
+        boolean watch;
+
+        @Mixin
+        DebugOptions debug = new DebugOptions();
+
+        @Override
+        public String form() {
+            return "a single run";
+        }
+    }
+
+    /** A scenario's text, its content before the options were applied, and the run that results from both. */
+    private record ResolvedScenario(String text, Scenario asWritten, RunSettings settings) {}
+
+    SingleRun(CommandSpec command, String scenario, RunOptions options, Options own, VerbosityOptions verbosity) {
+        this.command = command;
+        this.scenario = scenario;
+        this.options = options;
+        this.own = own;
+        this.verbosity = verbosity;
+    }
+
+    /** Runs, watches or prints the scenario, and returns the exit code. */
+    int run(Baseline known) throws InterruptedException {
+        if (own.watch) {
+            return watch(known);
+        }
+        ResolvedScenario resolved = resolve(ScenarioLibrary.resolve(scenario));
+        if (own.print) {
+            DryRun.validate(scenario, resolved.settings);
+            Scenario effective = resolved.settings.scenario();
+            // Prefer the original text, which has the author's comments.
+            System.out.print(describes(resolved.text, effective) ? resolved.text : ScenarioWriter.text(effective));
+            return ExitCode.VALID;
+        }
+        resolved.settings.runtime().expectFewRuns();
+        Interruption stop = new Interruption();
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            return execute(resolved, known, console, stop, shutdown);
+        }
+    }
+
+    private ResolvedScenario resolve(String text) {
+        Scenario asWritten = options.overrides.parse(scenario, text);
+        RunSettings settings = options.settings(options.applyTo(asWritten), asRun(text));
+        return new ResolvedScenario(text, asWritten, own.debug.applyTo(settings));
+    }
+
+    /** Runs the scenario now and after each save, until a signal arrives. A save does not abort the current run. */
+    private int watch(Baseline known) throws InterruptedException {
+        Path file = fileToWatch();
+        WatchedFile watched = new WatchedFile(file);
+        Interruption stop = new Interruption();
+        try (Console console = verbosity.open();
+                GracefulShutdown shutdown = new GracefulShutdown(stop)) {
+            do {
+                shutdown.exitWith(ExitCode.UNKNOWN);
+                Runtimes.all().forEach(ClusterRuntime::forgetLocalBuilds);
+                try {
+                    execute(resolve(ScenarioFile.text(file)), known, console, stop, shutdown);
+                } catch (SunderException e) {
+                    console.endPhase();
+                    System.err.println("sunder: " + e.getMessage());
+                    shutdown.exitWith(ExitCode.of(e));
+                }
+                if (!stop.isRequested()) {
+                    console.print("\nwatching  " + scenario + "; save it to run it again, or press Ctrl-C\n");
+                }
+            } while (watched.awaitSave(stop));
+            int last = shutdown.exitCode();
+            return shutdown.exitWith(watched.hasUnreportedSave() ? ExitCode.worse(last, ExitCode.UNKNOWN) : last);
+        }
+    }
+
+    private Path fileToWatch() {
+        Path file = Path.of(scenario);
+        if (!Files.isRegularFile(file)) {
+            throw new UsageException("--watch needs a scenario file, but " + scenario
+                    + (ScenarioLibrary.text(scenario).isPresent()
+                            ? " is in the library; copy it with: "
+                                    + NextCommands.command("run " + scenario + " --print > my.yaml")
+                            : " is not a file"));
+        }
+        return file;
+    }
+
+    /**
+     * Returns whether the text still describes the run: no option has changed the scenario, and the text does not
+     * record the runtime and link engine of an earlier run, which only a replay uses.
+     */
+    private boolean describes(String text, Scenario effective) {
+        try {
+            return ScenarioFile.parse(scenario, text).equals(effective) && !RecordedSchedule.isRecorded(scenario, text);
+        } catch (ScenarioException e) {
+            return false; // the text is valid only with the options, such as more brokers
+        }
+    }
+
+    /** Runs the scenario. The output and the exit code are produced here, before a signal may end the JVM. */
+    private int execute(
+            ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
+            throws InterruptedException {
+        RunSettings settings = resolved.settings;
+        console.print("scenario  " + settings.scenario().name() + " on "
+                + settings.cluster().target() + ", seed " + settings.scenario().seed());
+        options.overrides
+                .tooLate(resolved.asWritten)
+                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
+        own.debug.announce(console);
+        try {
+            RunResult result = new ScenarioRunner(settings, console, stop, Clock.system())
+                    .keepingData(own.keepData)
+                    .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
+                    .execute(Instant.now());
+            RunOutput.printSequel(console, result.directory(), result.verdict());
+            return shutdown.exitCode();
+        } catch (StoppedException e) {
+            console.result("sunder: " + e.getMessage());
+            return shutdown.exitWith(ExitCode.UNKNOWN);
+        } catch (RuntimeException e) {
+            shutdown.exitWith(ExitCode.HARNESS);
+            if (stop.isRequested()) {
+                console.result("sunder: " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    /** Prints the verdict, and returns its exit code. */
+    private int printVerdict(ResolvedScenario resolved, RunResult result, Baseline known, Console console) {
+        RunSettings settings = resolved.settings;
+        RunKey key = PlannedRun.of(settings).key();
+        ExpectedVerdict expected = settings.scenario().expected();
+        RunSummary classified = RunSummary.of(key, expected, result).against(known);
+        Decision decision = Decision.of(List.of(
+                RunItem.of(result.verdict(), expected, classified.findings().groups())));
+        RunOutput output = new RunOutput(console, result.verdict(), decision);
+        ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
+        output.expecting(expected).comparing(classified, known).printVerdict(result.directory());
+        return ExitCode.of(decision);
+    }
+
+    /** Prepends the command line to the scenario's text, so that the run directory records what was run. */
+    private String asRun(String text) {
+        List<String> arguments = command.commandLine().getParseResult().originalArgs().stream()
+                .map(SecretSettings::masked)
+                .map(Printable::line)
+                .toList();
+        return arguments.isEmpty() ? text : "# as run by: sunder " + String.join(" ", arguments) + "\n" + text;
+    }
+}
