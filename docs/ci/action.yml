@@ -1,21 +1,21 @@
 name: Sunder
-description: Runs a campaign or a hunt, continues from the previous one, and uploads the results. Needs Java 17 or later, and Linux or a container engine.
+description: Runs the scenarios in your repository, or a hunt, continues from the previous night, and uploads the results. Needs Java 17 or later, and Linux or a container engine.
 inputs:
   command:
-    description: campaign or hunt
-    default: campaign
+    description: run (your scenarios) or hunt
+    default: run
   name:
     description: Name of the cache and the artifact; must be unique for each job. The default is the command.
   target:
-    description: kafka (the default), kafka:VERSION, kafka-home:DIR, or any other target
+    description: kafka:VERSION, kafka-home:DIR, or any other target. The default is each scenario's own, and kafka for a hunt.
   reference:
     description: A build with which new findings are compared, such as kafka:4.4.0. Those that it has too do not fail the job.
   runtime:
-    description: docker, process or simulation. The default is simulation for a hunt. For a campaign it is process on Linux, otherwise docker.
+    description: docker, process or simulation. The default is simulation for a hunt. For scenarios it is process on Linux, otherwise docker.
   scenarios:
-    description: Scenarios of a campaign, as files, directories or library names. The default is seven library scenarios.
+    description: Scenario files or directories in your repository, separated by spaces. The default is scenarios. The job fails if there are none.
   seeds:
-    description: Number of seeds for each scenario of a campaign. The default is 10.
+    description: Number of seeds for each scenario. The default is 10.
   budget:
     description: Time after which no new run starts. The default is 2h.
   baseline:

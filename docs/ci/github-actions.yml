@@ -1,4 +1,4 @@
-# A campaign in containers and a simulated hunt every night. Copy to .github/workflows/sunder.yml of your repository. The inputs are in action.yml.
+# Runs the scenarios in your repository every night. Copy to .github/workflows/sunder.yml of your repository. The inputs are in action.yml.
 name: sunder
 on:
   schedule:
@@ -11,15 +11,9 @@ env:
   SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
   SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
 jobs:
-  night:
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - {command: campaign, runtime: docker}
-          - {command: hunt, runtime: simulation}
+  scenarios:
     runs-on: ubuntu-latest
-    # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
+    # The two-hour budget, plus time to build and to finish the last run.
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -40,8 +34,8 @@ jobs:
       # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
       - uses: ./sunder-source/docs/ci
         with:
-          command: ${{ matrix.command }}
-          runtime: ${{ matrix.runtime }}
-          # A release, such as kafka:4.3.1. For your own build, unpack it before this step and write kafka-home:DIR,
-          # with the runtime process.
-          target: kafka
+          scenarios: scenarios # files or directories; the job fails if there is no scenario
+          seeds: 10
+          runtime: docker
+          # To test every scenario on one build, add a target such as kafka:4.3.1. For your own build, unpack it before
+          # this step and write kafka-home:DIR, with the runtime process.

@@ -1,4 +1,4 @@
-# A simulated hunt and a campaign, each on ten machines. Copy to .github/workflows/sunder.yml of your repository.
+# Runs the scenarios in your repository on ten machines. Copy to .github/workflows/sunder.yml of your repository.
 name: sunder
 on:
   schedule:
@@ -12,14 +12,13 @@ env:
   SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
   # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
   BASELINE: kafka
-  TARGET: kafka
-  ARGUMENTS: "" # for your own build: --reference kafka:4.4.0, so that the findings of that release do not fail the job; then remove '--without known-bugs' below
+  # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+  WORK: run scenarios/ --trust --seeds ${{ github.run_number }}001..${{ github.run_number }}100
 jobs:
   shard:
     strategy:
       fail-fast: false
       matrix:
-        work: [hunt, campaign]
         shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] # as many as SHARDS below
     runs-on: ubuntu-latest
     timeout-minutes: 180
@@ -44,32 +43,20 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: .sunder/references
-          key: sunder-references/${{ matrix.work }}/${{ matrix.shard }}/${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: sunder-references/${{ matrix.work }}/${{ matrix.shard }}/
+          key: sunder-references/${{ matrix.shard }}/${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: sunder-references/${{ matrix.shard }}/
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
-      - if: matrix.work == 'hunt'
-        run: >-
-          sunder-source/sunder hunt --runtime simulation --without known-bugs --seed "$GITHUB_RUN_NUMBER" --budget 2h --baseline "$BASELINE"
-          --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
-      - if: matrix.work == 'campaign'
-        run: >-
-          sunder-source/sunder campaign common-faults leader-restart network-partition isr-flapping
-          --seeds "${GITHUB_RUN_NUMBER}001..${GITHUB_RUN_NUMBER}100" --budget 2h --baseline "$BASELINE"
-          --target "$TARGET" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" ${{ env.ARGUMENTS }} || [ $? -le 2 ]
+      - run: sunder-source/sunder $WORK --budget 2h --baseline "$BASELINE" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
       - uses: actions/upload-artifact@v6
         if: always()
         with:
-          name: ${{ matrix.work }}-shard-${{ matrix.shard }}
+          name: shard-${{ matrix.shard }}
           path: shards
           overwrite: true
   merge:
     needs: shard
     if: ${{ !cancelled() }}
-    strategy:
-      fail-fast: false
-      matrix:
-        work: [hunt, campaign]
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
@@ -83,9 +70,9 @@ jobs:
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 17, cache: maven}
       - uses: actions/download-artifact@v7
-        with: {pattern: "${{ matrix.work }}-shard-*", path: shards, merge-multiple: true}
+        with: {pattern: "shard-*", path: shards, merge-multiple: true}
       # An undecided comparison with the reference is only a warning. The next night continues it.
       - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE" || grep -qx undecided merged/outcome.txt
       - uses: actions/upload-artifact@v6
         if: always()
-        with: {name: "${{ matrix.work }}", path: merged, overwrite: true}
+        with: {name: merged, path: merged, overwrite: true}

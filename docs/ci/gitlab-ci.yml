@@ -1,21 +1,26 @@
-# A campaign and a hunt every night. Include this from .gitlab-ci.yml, and add a schedule.
+# Runs the scenarios in your repository every night. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
   # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
-  # Hunts use simulation because the image has a JDK 25. To split one over several runners, see gitlab-shards.yml.
-  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25
+  SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25 # simulation needs a JDK 25
   SUNDER_FOLDER: sunder-source
-  # A release, such as kafka:4.3.1. For your own build, unpack it in before_script and write kafka-home:DIR.
-  # You can also set SUNDER_REFERENCE, SUNDER_RUNTIME, SUNDER_SCENARIOS, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
-  SUNDER_TARGET: kafka
 
-.sunder:
+sunder-scenarios:
+  # The service needs a privileged runner. If the runner mounts the engine's socket, delete the service and the last two
+  # variables. With neither, also delete SUNDER_RUNTIME: the nodes then run as processes.
+  services: [docker:dind]
+  variables:
+    # You can also set SUNDER_TARGET, SUNDER_REFERENCE, SUNDER_SEEDS, SUNDER_BUDGET, SUNDER_BASELINE and SUNDER_ARGUMENTS.
+    SUNDER_SCENARIOS: scenarios # files or directories; the job fails if there is no scenario
+    SUNDER_RUNTIME: docker
+    DOCKER_HOST: tcp://docker:2375
+    DOCKER_TLS_CERTDIR: ""
   image:
     name: $SUNDER_JOB_IMAGE
     entrypoint: [""]
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
-  # The two-hour budget, plus time to build, finish the last run, and shrink the findings of a hunt.
+  # The two-hour budget, plus time to build and to finish the last run.
   timeout: 3h
   script:
     - |
@@ -32,7 +37,7 @@ variables:
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - |
       code=0
-      "$SUNDER_FOLDER/docs/ci/nightly" "$SUNDER_COMMAND" ${SUNDER_ARGUMENTS:-} || code=$?
+      "$SUNDER_FOLDER/docs/ci/nightly" run ${SUNDER_ARGUMENTS:-} || code=$?
       if [ "$code" = 2 ] && grep -qsx undecided sunder-results/*/outcome.txt; then code=3; fi
       exit "$code"
   # An undecided comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
@@ -48,19 +53,3 @@ variables:
     paths: [sunder-results]
     reports:
       junit: sunder-results/*/junit.xml
-
-sunder-campaign:
-  extends: .sunder
-  # The service needs a privileged runner. If the runner mounts the engine's socket, delete the service and the last two
-  # variables. With neither, also delete SUNDER_RUNTIME: the nodes then run as processes.
-  services: [docker:dind]
-  variables:
-    SUNDER_COMMAND: campaign
-    SUNDER_RUNTIME: docker
-    DOCKER_HOST: tcp://docker:2375
-    DOCKER_TLS_CERTDIR: ""
-
-sunder-hunt:
-  extends: .sunder
-  variables:
-    SUNDER_COMMAND: hunt

@@ -1,11 +1,11 @@
-# One simulated hunt on ten runners, and a job that merges their results. Include this from .gitlab-ci.yml, and add a schedule.
+# Runs the scenarios in your repository on ten runners, and merges their results. Include this from .gitlab-ci.yml, and add a schedule.
 variables:
   # Set SUNDER_REPOSITORY, the Git URL of Sunder, and SUNDER_REF, a tag or a commit, as variables of the project.
   # With Sunder's own image, set SUNDER_FOLDER to /opt/sunder instead; nothing is then fetched or built.
   SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-25 # simulation needs a JDK 25
   SUNDER_FOLDER: sunder-source
-  SUNDER_TARGET: kafka
-  SUNDER_ARGUMENTS: "" # for your own build: --reference kafka:4.4.0, so that the findings of that release do not fail the job; then remove '--without known-bugs' below
+  # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+  WORK: run scenarios/ --trust --seeds ${CI_PIPELINE_IID}001..${CI_PIPELINE_IID}100
   # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
   SUNDER_BASELINE: kafka
 
@@ -32,7 +32,7 @@ sunder-shard:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
   parallel: 10
-  # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
+  # The two-hour budget, plus time to build and to finish the last run.
   timeout: 3h
   variables:
     SUNDER_REFERENCE_CACHE: .sunder/references
@@ -40,11 +40,11 @@ sunder-shard:
     - {key: sunder-maven, paths: [.sunder/.m2]}
     - {key: "sunder-references-$CI_NODE_INDEX", paths: [.sunder/references]}
   script:
-    # The seed is the pipeline's number, because shards that start around midnight could see different dates.
+    # Seeds derive from the pipeline's number, because shards that start around midnight could see different dates.
     # Exit codes 1 and 2 are reported by the merge job.
     - >-
-      "$SUNDER_FOLDER/sunder" hunt --runtime simulation --without known-bugs --seed "$CI_PIPELINE_IID" --target "$SUNDER_TARGET" --budget 2h
-      --baseline "$SUNDER_BASELINE" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" $SUNDER_ARGUMENTS || [ $? -le 2 ]
+      "$SUNDER_FOLDER/sunder" $WORK --budget 2h --baseline "$SUNDER_BASELINE"
+      --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" --folder "shards/$CI_NODE_INDEX" || [ $? -le 2 ]
   artifacts:
     when: always
     paths: [shards]

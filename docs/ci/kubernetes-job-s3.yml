@@ -1,4 +1,7 @@
-# A simulated hunt in ten pods, with the results in an S3 bucket. The secret holds the destination and the rclone settings:
+# Runs your scenarios in ten pods, with the results in an S3 bucket.
+# Put the scenarios into a ConfigMap first. Name each directory, since kubectl skips subdirectories:
+#   kubectl create configmap sunder-scenarios --from-file=scenarios/
+# The secret holds the destination and the rclone settings:
 #   kubectl create secret generic sunder-s3 --from-literal=PLACE=my-bucket/tonight --from-literal=RCLONE_S3_PROVIDER=AWS \
 #     --from-literal=RCLONE_S3_ACCESS_KEY_ID=... --from-literal=RCLONE_S3_SECRET_ACCESS_KEY=...
 # A completed Job means only that all results were uploaded. To get the verdict, run:
@@ -38,14 +41,13 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            # Without --jobs, the hunt would count all cores of the node.
-            # For your own build, replace '--without known-bugs' with: --target kafka-home:DIR --reference kafka:4.4.0
-            - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
-              value: hunt --runtime simulation --without known-bugs --jobs 2 --budget 2h
+            # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+            - name: WORK
+              value: run /scenarios --trust --seeds 1..100 --budget 2h
           resources:
             requests: {cpu: "2", memory: 4Gi}
-            limits: {memory: 6Gi} # two simulations, and two clusters that confirm their findings
-          volumeMounts: [{name: results, mountPath: /results}]
+            limits: {memory: 6Gi}
+          volumeMounts: [{name: results, mountPath: /results}, {name: scenarios, mountPath: /scenarios}]
       containers:
         - name: upload
           image: rclone/rclone:1
@@ -55,3 +57,5 @@ spec:
       volumes:
         - name: results
           emptyDir: {}
+        - name: scenarios
+          configMap: {name: sunder-scenarios, optional: true} # without scenarios, the Job fails instead of waiting

@@ -1,4 +1,6 @@
-# A simulated hunt in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
+# Runs your scenarios in ten pods, with the results on a volume. Afterwards, kubernetes-merge.yml merges them.
+# Put the scenarios into a ConfigMap first. Name each directory, since kubectl skips subdirectories:
+#   kubectl create configmap sunder-scenarios --from-file=scenarios/
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -45,14 +47,15 @@ spec:
               value: "10"
             - name: SUNDER_REFERENCE_CACHE
               value: /results/references
-            # Without --jobs, the hunt would count all cores of the node.
-            # For your own build, replace '--without known-bugs' with: --target kafka-home:DIR --reference kafka:4.4.0
-            - name: WORK # or: campaign quickstart leader-restart --seeds 1..100
-              value: hunt --runtime simulation --without known-bugs --jobs 2 --budget 2h
+            # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+            - name: WORK
+              value: run /scenarios --trust --seeds 1..100 --budget 2h
           resources:
             requests: {cpu: "2", memory: 4Gi}
-            limits: {memory: 6Gi} # two simulations, and two clusters that confirm their findings
-          volumeMounts: [{name: results, mountPath: /results}]
+            limits: {memory: 6Gi}
+          volumeMounts: [{name: results, mountPath: /results}, {name: scenarios, mountPath: /scenarios}]
       volumes:
         - name: results
           persistentVolumeClaim: {claimName: sunder-results}
+        - name: scenarios
+          configMap: {name: sunder-scenarios, optional: true} # without scenarios, the Job fails instead of waiting

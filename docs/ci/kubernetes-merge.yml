@@ -1,4 +1,4 @@
-# Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless the entire hunt or campaign passed.
+# Merges the results of kubernetes-job.yml and logs the summary. The Job fails unless the entire campaign or hunt passed.
 apiVersion: batch/v1
 kind: Job
 metadata:

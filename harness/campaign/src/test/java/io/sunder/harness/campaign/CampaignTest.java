@@ -17,16 +17,14 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +110,46 @@ class CampaignTest {
     }
 
     @Test
+    void withoutSeedsEachScenarioRunsOnceWithItsOwn() throws InterruptedException, IOException {
+        Path file = Files.writeString(directory.resolve("a.yaml"), "name: a\nseed: -7");
+
+        run(new Campaign(List.of(file.toString(), "quickstart"), directory.resolve("results")));
+
+        assertThat(executed)
+                .extracting(attempt -> attempt.settings().scenario().seed())
+                .containsExactly(-7L, 1L);
+    }
+
+    @Test
+    void aDirectoryIncludesItsSubdirectoriesAndTheSummaryNamesWhatWasSkipped()
+            throws InterruptedException, IOException {
+        Path root = Files.createDirectories(directory.resolve("scenarios"));
+        Path elsewhere = Files.createDirectories(directory.resolve("elsewhere"));
+        Files.writeString(Files.createDirectories(root.resolve("a/b")).resolve("deep.YML"), "name: deep");
+        Files.writeString(Files.createDirectories(root.resolve("..data")).resolve("copy.yaml"), "name: deep");
+        Files.writeString(elsewhere.resolve("linked.yaml"), "name: linked");
+        Files.createSymbolicLink(root.resolve("link"), elsewhere);
+        Files.createSymbolicLink(root.resolve("loop"), root);
+        Files.writeString(root.resolve("other.json"), "{\"name\": \"other\"}");
+
+        run(campaign("1", root.toString()));
+
+        assertThat(executed).extracting(attempt -> attempt.key().scenario()).containsExactly("deep", "linked");
+        assertThat(directory.resolve("results/summary.html")).content().contains("..data, other.json");
+    }
+
+    @Test
+    void aScenarioThatReproducesABugDoesNotExpectIt() throws InterruptedException, IOException {
+        Path file = Files.writeString(
+                directory.resolve("a.yaml"),
+                "name: a\nreproduces: {ticket: K-1, releases: [4.4.0], anomalies: [lost-write], step: lost}");
+
+        run(campaign("2", file.toString()));
+
+        assertThat(executed.get(0).settings().scenario().expected()).isEqualTo(ExpectedVerdict.VALID);
+    }
+
+    @Test
     void rejectsMissingAndDuplicateScenarios() {
         assertThrows(ScenarioException.class, () -> run(campaign("1", "nowhere")));
         assertThrows(ScenarioException.class, () -> run(campaign("1", directory.toString())));
@@ -150,23 +188,5 @@ class CampaignTest {
                     .contains(scenarios);
         }
         assertThat(executed).extracting(PlannedRun::key).hasSize(12).doesNotHaveDuplicates();
-    }
-
-    /** Users copy this script, and would otherwise discover the problem only during the night. */
-    @Test
-    void theNightlyExampleFitsItsBudgetWithAMinuteToSpareForEachRun() throws InterruptedException, IOException {
-        run(campaign("1", nightly("SCENARIOS").split("\\s+", -1)));
-        Duration oneSeed = executed.stream()
-                .map(attempt -> attempt.settings().scenario().limits().time().plusMinutes(1))
-                .reduce(Duration.ZERO, Duration::plus);
-        Duration budget = Duration.parse("PT" + nightly("BUDGET"));
-        assertThat(oneSeed.multipliedBy(Long.parseLong(nightly("SEEDS")))).isBetween(budget.dividedBy(2), budget);
-    }
-
-    private static String nightly(String setting) throws IOException {
-        Matcher value = Pattern.compile("SUNDER_" + setting + ":=([^}]+)")
-                .matcher(Files.readString(Path.of("../../docs/ci/nightly")));
-        assertTrue(value.find(), setting);
-        return value.group(1).strip();
     }
 }

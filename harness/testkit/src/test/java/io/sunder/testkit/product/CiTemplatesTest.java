@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.ParseResult;
 
 /** Tests the text of the templates in {@code docs/ci}, and of the image in which they run. */
@@ -21,6 +22,8 @@ class CiTemplatesTest {
             harness/distribution/Dockerfile | ARG BASE=eclipse-temurin:%d-jdk
             docs/ci/gitlab-ci.yml      | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
             docs/ci/gitlab-shards.yml  | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
+            docs/ci/gitlab-hunt.yml    | SUNDER_JOB_IMAGE: maven:3-eclipse-temurin-%d
+            docs/ci/github-hunt.yml    | java-version: %d
             docs/ci/github-matrix.yml  | java-version: "%d
             docs/ci/github-actions.yml | java-version: %d
             """)
@@ -34,24 +37,45 @@ class CiTemplatesTest {
         "gitlab-shards.yml, gitlab-shards.yml",
         "kubernetes-job.yml, kubernetes-merge.yml"
     })
-    void eachShardIsSimulatedAndMerged(String shards, String merge) throws IOException {
-        ParseResult hunt = parse("hunt", text("docs/ci/" + shards));
+    void eachShardRunsTheUsersScenariosAndIsMerged(String shards, String merge) throws IOException {
+        ParseResult run = parse("run", text("docs/ci/" + shards));
         ParseResult merging = parse("merge", text("docs/ci/" + merge));
 
-        assertThat(hunt.matchedOption("--runtime").originalStringValues()).containsExactly("simulation");
-        assertThat(hunt.hasMatchedOption("--shard")).isTrue();
+        assertThat(run.matchedPositional(0).originalStringValues())
+                .singleElement()
+                .asString()
+                .matches("/?scenarios/?");
+        assertThat(run.hasMatchedOption("--target")).isFalse();
+        assertThat(run.hasMatchedOption("--shard")).isTrue();
         assertThat(merging.matchedPositional(0).originalStringValues())
-                .containsExactly(hunt.matchedOption("--folder")
+                .containsExactly(run.matchedOption("--folder")
                         .originalStringValues()
                         .get(0)
                         .replace("/1", "/*"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "github-actions.yml",
+                "gitlab-ci.yml",
+                "github-matrix.yml",
+                "gitlab-shards.yml",
+                "kubernetes-job.yml",
+                "kubernetes-job-s3.yml"
+            })
+    void aTemplateForScenariosDoesNotHunt(String file) throws IOException {
+        assertThat(text("docs/ci/" + file)).contains("scenarios").doesNotContain("hunt");
+    }
+
     /** Parses the first such command of a template, with the value 1 for each variable. */
     private static ParseResult parse(String command, String template) {
-        Matcher work = Pattern.compile("name: WORK value: (.*?) resources:").matcher(template);
+        Matcher work = Pattern.compile("WORK(?: value)?: (.*?) (?:resources|jobs|SUNDER_BASELINE):")
+                .matcher(template);
         String script = work.find() ? template.replace("$WORK", work.group(1)) : template;
-        Matcher line = Pattern.compile("sunder\"? (" + command + "(?: [^-\\s]\\S*)?(?: --\\S+ [^\\s\\]]+)+)")
+        script = script.replaceAll("\\$\\{+[^}]*}+", "1");
+        Matcher line = Pattern.compile(
+                        "sunder\"? (" + command + "(?: [^-\\s]\\S*)?(?: --\\S+(?: [^-\\s\\]][^\\s\\]]*)?)+)")
                 .matcher(script);
         assertThat(line.find()).as("the command %s", command).isTrue();
         List<String> words = List.of(

@@ -1,0 +1,41 @@
+# Hunts for bugs of the broker every night, in simulation. Copy to .github/workflows/sunder-hunt.yml of your repository. The inputs are in action.yml.
+name: sunder-hunt
+on:
+  schedule:
+    - cron: "0 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  # Set these two as variables of the repository, or write them here.
+  SUNDER_REPOSITORY: ${{ vars.SUNDER_REPOSITORY }} # OWNER/NAME of Sunder's repository, or of your copy of it
+  SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
+jobs:
+  hunt:
+    runs-on: ubuntu-latest
+    # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+      - run: ': "${SUNDER_REPOSITORY:?set this variable}" "${SUNDER_REF:?set this variable}"'
+      - uses: actions/checkout@v5
+        with:
+          repository: ${{ env.SUNDER_REPOSITORY }}
+          ref: ${{ env.SUNDER_REF }}
+          path: sunder-source
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last version is the default. With a JDK 25, simulation needs no container.
+          java-version: |
+            25
+            17
+      # Known findings do not fail the job: those of your sunder-baseline.yaml or, without one, those of Kafka's releases.
+      - uses: ./sunder-source/docs/ci
+        with:
+          command: hunt
+          runtime: simulation
+          # A release, such as kafka:4.3.1. For your own build, unpack it before this step, write kafka-home:DIR, and
+          # add the release on which it is based, as in "reference: kafka:4.4.0".
+          target: kafka
