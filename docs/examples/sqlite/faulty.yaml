@@ -24,4 +24,3 @@ faults:
     restart-after: 1s
 time-limit: 2m
 after-last-heal: 1s
-expect: {invalid: [lost-result]}

@@ -21,4 +21,3 @@ faults:
   - {after: crash, kill: leader(invoices-0), restart-after: 1s}
 time-limit: 2m
 after-last-heal: 2s
-expect: {invalid: [duplicate-result]}
