@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
             "",
             "A run passes if it has the verdict that its scenario expects, apart from known findings.",
             "Exit code: 1 if a run failed, else 255 after harness errors, else 2 if a verdict is unknown,",
-            "runs are missing, or a comparison with the reference is undecided, else 0.",
+            "runs are missing, or a finding is pending, else 0.",
             "",
             "Ctrl-C heals all faults, checks the history and stops all nodes; the verdict is then unknown or invalid."
         })

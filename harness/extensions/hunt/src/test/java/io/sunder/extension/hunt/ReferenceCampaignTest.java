@@ -121,7 +121,9 @@ class ReferenceCampaignTest {
             files.add(Files.writeString(directory.resolve(files.size() + ".yaml"), text)
                     .toString());
         }
-        Campaign campaign = new Campaign(files, directory.resolve(folder)).seeds(Seeds.parse(seeds)).budget(budget);
+        Campaign campaign = new Campaign(files, directory.resolve(folder))
+                .seeds(Seeds.parse(seeds))
+                .budget(budget);
         runtime.ifPresent(chosen -> campaign.configure(
                 (source, text, store) -> new RunSettings(
                         ScenarioFile.parse(source, text),
