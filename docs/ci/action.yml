@@ -23,11 +23,11 @@ inputs:
   arguments:
     description: Additional arguments for the command, separated by spaces
   unknown:
-    description: How the job treats an unknown verdict, either fail or warn. An undecided comparison with the reference is always a warning.
+    description: How the job treats an unknown verdict, either fail or warn. A pending comparison with the reference is always a warning.
     default: fail
 outputs:
   exit-code:
-    description: 0 as expected, 1 a new finding or another unexpected verdict, 2 unknown or undecided, 254 invalid input, 255 Sunder failed
+    description: 0 as expected, 1 a new finding or another unexpected verdict, 2 unknown or pending, 254 invalid input, 255 Sunder failed
     value: ${{ steps.sunder.outputs.code }}
 runs:
   using: composite
@@ -107,8 +107,8 @@ runs:
         UNKNOWN: ${{ inputs.unknown }}
         RESULTS: sunder-results/${{ inputs.name || inputs.command }}
       run: |
-        if [ "$CODE" = 2 ] && grep -qsx undecided "$RESULTS/outcome.txt"; then
-          echo "::warning title=Undecided::A finding is too rare to tell whether the reference has it too. The next night continues."
+        if [ "$CODE" = 2 ] && grep -qsx pending "$RESULTS/outcome.txt"; then
+          echo "::warning title=Pending::A finding is too rare to tell whether the reference has it too. The next night continues."
           exit 0
         fi
         case $CODE in

@@ -71,8 +71,8 @@ jobs:
         with: {distribution: temurin, java-version: 17, cache: maven}
       - uses: actions/download-artifact@v7
         with: {pattern: "shard-*", path: shards, merge-multiple: true}
-      # An undecided comparison with the reference is only a warning. The next night continues it.
-      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE" || grep -qx undecided merged/outcome.txt
+      # A pending comparison with the reference is only a warning. The next night continues it.
+      - run: sunder-source/sunder merge shards/* --folder merged --baseline "$BASELINE" || grep -qx pending merged/outcome.txt
       - uses: actions/upload-artifact@v6
         if: always()
         with: {name: merged, path: merged, overwrite: true}

@@ -32,9 +32,9 @@ sunder-hunt:
     - |
       code=0
       "$SUNDER_FOLDER/docs/ci/nightly" hunt ${SUNDER_ARGUMENTS:-} || code=$?
-      if [ "$code" = 2 ] && grep -qsx undecided sunder-results/*/outcome.txt; then code=3; fi
+      if [ "$code" = 2 ] && grep -qsx pending sunder-results/*/outcome.txt; then code=3; fi
       exit "$code"
-  # An undecided comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
+  # A pending comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
   allow_failure:
     exit_codes: [3]
   cache:

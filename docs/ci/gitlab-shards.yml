@@ -59,9 +59,9 @@ sunder-merge:
     - |
       code=0
       "$SUNDER_FOLDER/sunder" merge shards/* --folder merged --baseline "$SUNDER_BASELINE" || code=$?
-      if [ "$code" = 2 ] && grep -qsx undecided merged/outcome.txt; then code=3; fi
+      if [ "$code" = 2 ] && grep -qsx pending merged/outcome.txt; then code=3; fi
       exit "$code"
-  # An undecided comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
+  # A pending comparison with the reference is a warning. Everything else fails the job, also an unknown verdict.
   allow_failure:
     exit_codes: [3]
   artifacts:
