@@ -65,7 +65,12 @@ public final class VerdictText {
         rendering.appendEscaped(
                 rendering.paint(BOLD + ";" + colour(verdict), verdict.outcome().name()) + "  "
                         + Printable.line(verdict.guarantees().headline()));
+        return rendering.text + overview(verdict);
+    }
 
+    /** Renders what follows the first line of the {@link #summary}: the causes, the guarantees and the settings. */
+    public static String overview(Verdict verdict) {
+        VerdictText rendering = new VerdictText(false, 0);
         verdict.reasons().forEach(reason -> rendering.line("cause: " + reason));
         verdict.guarantees()
                 .results()

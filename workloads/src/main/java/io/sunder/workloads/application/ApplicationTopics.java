@@ -87,7 +87,18 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
 
     @Override
     public boolean hasOpenTransaction(TopicPartition partition) {
-        return end(partition, IsolationLevel.READ_COMMITTED) < end(partition, IsolationLevel.READ_UNCOMMITTED);
+        return stableOffset(partition) < endOffset(partition);
+    }
+
+    /** Returns the log start offset of a partition. */
+    public long startOffset(TopicPartition partition) {
+        return await(admin.listOffsets(Map.of(partition, OffsetSpec.earliest())).partitionResult(partition))
+                .offset();
+    }
+
+    /** Returns the last stable offset of a partition. */
+    public long stableOffset(TopicPartition partition) {
+        return end(partition, IsolationLevel.READ_COMMITTED);
     }
 
     /** Returns the high watermark of a partition. */
@@ -151,7 +162,7 @@ public final class ApplicationTopics implements Backlog.Logs, AutoCloseable {
 
     /** Reads from an offset up to the last stable offset, or until it has enough records. */
     private List<StoredRecord> read(TopicPartition partition, long from, int enough) {
-        long end = end(partition, IsolationLevel.READ_COMMITTED);
+        long end = stableOffset(partition);
         List<StoredRecord> records = new ArrayList<>();
         consumer.assign(List.of(partition));
         consumer.seek(partition, from);

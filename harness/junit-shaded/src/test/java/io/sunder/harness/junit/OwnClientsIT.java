@@ -92,16 +92,13 @@ class OwnClientsIT {
     @SunderTest(target = "target-broker", brokers = 1, clientTopics = "metrics")
     void writesThatCannotBeCheckedFailTheTest(Cluster cluster, Run run)
             throws InterruptedException, ExecutionException {
-        try (var careless = producer(cluster, Map.of("acks", "0"));
-                var intruder = producer(cluster, Map.of("client.id", "intruder"))) {
+        try (var careless = producer(cluster, Map.of("acks", "0"))) {
             send(careless, "metrics");
-            send(intruder, run.partition().topic());
         }
 
         assertThatThrownBy(() -> assertThat(run.history()).isValid())
-                .hasMessageContainingAll(
-                        "not checked: 1 record in metrics: sent with acks=0",
-                        "not checked: 1 record in sunder-workload: client intruder wrote to a topic of Sunder's workload");
+                .hasMessageContaining("not checked: 1 record in metrics: sent with acks=0");
+        assertThat(run.history()).isUnknown();
     }
 
     private static KafkaProducer<String, String> producer(Cluster cluster, Map<String, String> settings)

@@ -44,6 +44,37 @@ class ProcessingAssertIT {
         }
     }
 
+    @Test
+    @SunderTest(
+            brokers = 1,
+            clientTopics = {"in", "out"})
+    void inputsBehindAnOpenTransactionNeedResultsToo(Cluster cluster, Run run) {
+        Map<String, Object> address = Map.of("bootstrap.servers", cluster.bootstrapServers());
+        Map<String, Object> transactional =
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "upstream");
+        try (var plain = new KafkaProducer<>(address, new StringSerializer(), new StringSerializer());
+                var upstream = new KafkaProducer<>(transactional, new StringSerializer(), new StringSerializer())) {
+            send(plain, "in", "first");
+            send(plain, "out", "first");
+            upstream.initTransactions();
+            upstream.beginTransaction();
+            send(upstream, "in", "unfinished");
+            send(plain, "in", "hidden");
+            assertThatThrownBy(() ->
+                            assertThat(run).everyRecordOf("in").within(WAIT).reaches("out"))
+                    .hasMessageContaining("offsets 1-2 of in-0 cannot be read");
+
+            upstream.abortTransaction();
+            send(plain, "out", "hidden");
+            assertThat(run).everyRecordOf("in").reaches("out");
+        }
+    }
+
+    private static void send(KafkaProducer<String, String> producer, String topic, String value) {
+        var unused = producer.send(new ProducerRecord<>(topic, 0, null, value));
+        producer.flush();
+    }
+
     /** Starts a member of a group, which passes on one batch and ends. */
     private static void relay(
             Cluster cluster,

@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -112,7 +114,7 @@ class UsersTestsIT {
     void anUnknownVerdictFailsATestThatOnlyPrintedIt() {
         EngineExecutionResults results = engine(PrintsTheVerdict.class).execute();
 
-        assertTrue(failureOf(results).getMessage().contains("but it is unknown"), failureOf(results)::getMessage);
+        assertTrue(failureOf(results).getMessage().startsWith("UNKNOWN"), failureOf(results)::getMessage);
     }
 
     /** The run is vacuous: the fault is on an unused link, since broker 1 has the only replica. */
@@ -124,6 +126,28 @@ class UsersTestsIT {
         void runs(Links links, Run run) {
             links.stall(new Broker(2).linkTo(new Broker(3))).heal();
             System.out.println(run.history().verdict().outcome());
+        }
+    }
+
+    @Test
+    void anExpectedViolationDoesNotHideWritesThatWereNotChecked() {
+        String message = failureOf(engine(WritesToTheWorkload.class).execute()).getMessage();
+
+        assertTrue(message.startsWith("UNKNOWN"), message);
+        assertTrue(message.contains("client intruder wrote to a topic of Sunder's workload"), message);
+    }
+
+    @SunderTest(target = "target-broker", brokers = 1)
+    static class WritesToTheWorkload {
+        @Test
+        void runs(Cluster cluster, Run run) throws InterruptedException, ExecutionException {
+            Map<String, Object> settings =
+                    Map.of("bootstrap.servers", cluster.bootstrapServers(), "client.id", "intruder");
+            try (var intruder = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                intruder.send(new ProducerRecord<>(run.partition().topic(), 0, null, "not a value of the workload"))
+                        .get();
+            }
+            SunderAssertions.assertThat(run.history()).isInvalid();
         }
     }
 

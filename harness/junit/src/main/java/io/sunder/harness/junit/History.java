@@ -1,32 +1,40 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.RunItem;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** The checked history of a finished run. */
 public final class History {
-    private final Path directory;
-    private final Verdict verdict;
-    private final Runnable onOutcomeAsserted;
+    private final RunResult result;
+    private final Consumer<ExpectedVerdict> onOutcomeAsserted;
 
-    /** Creates a history that calls {@code onOutcomeAsserted} when a test asserts on its outcome. */
-    History(Path directory, Verdict verdict, Runnable onOutcomeAsserted) {
-        this.directory = directory;
-        this.verdict = verdict;
+    /** Creates a history that calls {@code onOutcomeAsserted} when an assertion on its outcome has passed. */
+    History(RunResult result, Consumer<ExpectedVerdict> onOutcomeAsserted) {
+        this.result = result;
         this.onOutcomeAsserted = onOutcomeAsserted;
     }
 
     /** Returns the run directory, which contains the history, the verdict and the nodes' logs. */
     public Path directory() {
-        return directory;
+        return result.directory().path();
     }
 
     /** Returns the verdict. Reading it does not disable the automatic check after the test; see {@link SunderTest}. */
     public Verdict verdict() {
-        return verdict;
+        return result.verdict();
     }
-    /** Records that the test has asserted on the outcome itself, which replaces the automatic check. */
-    void outcomeAsserted() {
-        onOutcomeAsserted.run();
+
+    Item item(ExpectedVerdict expected) {
+        return RunItem.of(result.verdict(), expected, result.violations());
+    }
+
+    /** Records the outcome that the automatic check is to expect. */
+    void outcomeAsserted(ExpectedVerdict expected) {
+        onOutcomeAsserted.accept(expected);
     }
 }

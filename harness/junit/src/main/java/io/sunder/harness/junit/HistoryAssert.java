@@ -1,31 +1,29 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientCoverage;
-import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
-import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.opentest4j.AssertionFailedError;
 
 /**
  * Assertions on a checked history. A failure message begins with what happened and why, and ends with the path of the
  * report.
  *
- * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} replace the automatic check after the test. The other
- * assertions do not.
+ * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} tell the automatic check after the test which outcome to expect. The
+ * other assertions do not.
  */
 public final class HistoryAssert {
     private final History actual;
@@ -39,7 +37,7 @@ public final class HistoryAssert {
         return hasOutcome(Outcome.VALID);
     }
 
-    /** Verifies that a guarantee was violated. */
+    /** Verifies that a guarantee was violated, that every fault took effect, and that the run was checked completely. */
     public HistoryAssert isInvalid() {
         return hasOutcome(Outcome.INVALID);
     }
@@ -49,36 +47,21 @@ public final class HistoryAssert {
         return hasOutcome(Outcome.UNKNOWN);
     }
 
-    /** As in a campaign, an expected violation hides neither another one nor an inconclusive run. */
-    void matches(ExpectedVerdict expected) {
-        hasOutcome(Outcome.valueOf(expected.verdict().toUpperCase(Locale.ROOT)));
-        for (Findings found : verdict().violations()) {
-            if (!expected.anomalies().isEmpty()
-                    && expected.anomalies().stream().noneMatch(one -> one.includes(found.kind()))) {
-                fail("the scenario does not expect " + found.kind().json());
-            }
-        }
-        if (verdict().outcome() == Outcome.INVALID && !verdict().unknown().isEmpty()) {
-            fail("the run has the expected violations, but was otherwise inconclusive");
-        }
-    }
-
-    /** Sunder's own workload makes a run valid even if the test's clients never reached the cluster. */
-    void hasClientWrites() {
-        if (verdict().clients().stream()
-                .allMatch(own -> own.checked().isEmpty() && own.unchecked().isEmpty())) {
-            fail(
-                    "the test has clientTopics, but no client of yours had a write acknowledged; connect them to cluster.bootstrapServers()");
-        }
-    }
-
-    private HistoryAssert hasOutcome(Outcome expected) {
-        actual.outcomeAsserted();
-        if (verdict().outcome() != expected) {
-            fail("expected the history to be " + expected.json() + ", but it is "
-                    + verdict().outcome().json());
-        }
+    private HistoryAssert hasOutcome(Outcome outcome) {
+        ExpectedVerdict expected = new ExpectedVerdict(outcome.json(), Set.of());
+        require(List.of(actual.item(expected)));
+        actual.outcomeAsserted(expected);
         return this;
+    }
+
+    /** Returns the item of a test that has topics for its own clients. Sunder's workload alone makes a run valid. */
+    Item clientWrites() {
+        boolean wrote = verdict().clients().stream()
+                .anyMatch(own -> !own.checked().isEmpty() || !own.unchecked().isEmpty());
+        return wrote
+                ? new Item.Check("your clients have written", 1, 0)
+                : new Item.Untested(
+                        "the test has clientTopics, but no client of yours had a write acknowledged; connect them to cluster.bootstrapServers()");
     }
 
     /**
@@ -95,34 +78,32 @@ public final class HistoryAssert {
      * that, and if the run was inconclusive.
      */
     public HistoryAssert upholds(Guarantee guarantee) {
-
         GuaranteeResult result = verdict().guarantees().of(guarantee);
-        if (result.status() != Status.HELD) {
-            fail("expected " + guarantee.json() + " to hold, but it is "
-                    + result.status().json());
-        } else if (!result.gaps().isEmpty() || !verdict().unknown().isEmpty()) {
-            fail("expected " + guarantee.json() + " to hold, but the run was inconclusive");
+        String expected = "expected " + guarantee.json() + " to hold, but ";
+        List<Item> items = new ArrayList<>(List.of(new Item.Check(
+                expected + "it is " + result.status().json(),
+                result.status() == Status.HELD ? 1 : 0,
+                result.isBroken() ? 1 : 0)));
+        if (!result.gaps().isEmpty() || !verdict().unknown().isEmpty()) {
+            items.add(new Item.Untested(expected + "the run was inconclusive"));
         }
+        require(items, guarantee);
         return this;
     }
 
     /** Verifies that a guarantee was broken, whether that is a violation or allowed. */
     public HistoryAssert breaks(Guarantee guarantee) {
-
         GuaranteeResult result = verdict().guarantees().of(guarantee);
-        if (!result.isBroken()) {
-            fail("expected " + guarantee.json() + " to be broken, but it is "
-                    + result.status().json());
-        }
+        String reason = "expected " + guarantee.json() + " to be broken, but it is "
+                + result.status().json();
+        require(List.of(new Item.Check(reason, 1, result.isBroken() ? 0 : 1)), guarantee);
         return this;
     }
 
     /** Verifies that at least one anomaly of this kind was found, whether it is a violation or allowed. */
     public HistoryAssert has(AnomalyKind kind) {
-
-        if (verdict().count(kind) == 0 && verdict().breaches(kind).isEmpty()) {
-            fail("expected " + kind.json() + ", but there is none");
-        }
+        boolean found = verdict().count(kind) > 0 || !verdict().breaches(kind).isEmpty();
+        require(List.of(new Item.Check("expected " + kind.json() + ", but there is none", 1, found ? 0 : 1)));
         return this;
     }
 
@@ -130,9 +111,18 @@ public final class HistoryAssert {
         return actual.verdict();
     }
 
-    private void fail(String problem) {
+    /** Decides items, and fails unless they pass. The message describes the named guarantees even if they held. */
+    Decision require(List<Item> items, Guarantee... named) {
+        return Failures.requirePassed(items, decision -> details(decision, List.of(named)));
+    }
+
+    private List<String> details(Decision decision, List<Guarantee> named) {
         Verdict verdict = verdict();
-        List<String> lines = new ArrayList<>(List.of(verdict.guarantees().headline()));
+        List<String> lines = new ArrayList<>();
+        if (!decision.sentence().equals(verdict.guarantees().headline())) {
+            lines.add("verdict: " + verdict.outcome().json() + ": "
+                    + verdict.guarantees().headline());
+        }
         Stream.of(
                         verdict.reasons().stream(),
                         verdict.clients().flatMap(ClientCoverage::firstLoss).stream(),
@@ -140,17 +130,15 @@ public final class HistoryAssert {
                 .flatMap(Function.identity())
                 .distinct()
                 .forEach(reason -> lines.add("cause: " + reason));
-        lines.add(problem);
         verdict.guarantees().results().stream()
-                .filter(result -> result.isBroken()
-                        || result.status() == Status.UNDECIDED
-                        || problem.contains(result.guarantee().json()))
+                .filter(result ->
+                        result.isBroken() || result.status() == Status.UNDECIDED || named.contains(result.guarantee()))
                 .forEach(result -> lines.add("  " + result.label() + "  " + result.describe()));
         verdict.violations()
                 .forEach(found -> lines.add("  violated: " + found.kind().json() + " " + found.count()));
         verdict.guarantees().settings().describe().ifPresent(text -> lines.add("settings: " + text));
         verdict.warnings().forEach(warning -> lines.add("warning: " + warning));
         lines.add("report: " + RunDirectory.of(actual.directory()).report().toAbsolutePath());
-        throw new AssertionFailedError(lines.stream().map(Printable::line).collect(Collectors.joining("\n")));
+        return lines;
     }
 }

@@ -1,10 +1,17 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.io.yaml.DurationText;
+import io.sunder.harness.run.observe.Observer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.opentest4j.AssertionFailedError;
 
 /**
@@ -26,6 +33,7 @@ public final class ProcessingAssert {
     private Function<TopicRecord, String> resultId = inputId;
     private List<String> groups = List.of();
     private Duration timeout = DEFAULT_TIMEOUT;
+    private volatile boolean compared;
 
     ProcessingAssert(TestRun run, String input) {
         this.run = run;
@@ -65,7 +73,8 @@ public final class ProcessingAssert {
     /**
      * Heals all faults, and waits until every input has at least one result in a topic.
      *
-     * @throws AssertionFailedError if a result is still missing after the timeout, or if there is no input
+     * @throws AssertionFailedError if a result is still missing after the timeout, if there is no input, or if some input cannot be
+     *     read, because it was deleted, is not replicated, or follows an open transaction
      */
     public void reaches(String output) {
         compare(output, false);
@@ -80,31 +89,55 @@ public final class ProcessingAssert {
     }
 
     private void compare(String output, boolean exactlyOnce) {
+        if (output.equals(input)) {
+            throw new IllegalArgumentException("every record of " + input + " is its own result; name another topic");
+        }
+        compared = true;
         new Nemesis(run).heal();
+        Map<TopicPartition, Extent> first = new HashMap<>();
         try (TestTopics topics = run.topics()) {
-            Comparison last = Waits.until(
-                    timeout,
-                    () -> read(topics, output, exactlyOnce),
-                    state -> state.problem().isEmpty(),
-                    state -> state.problem().orElseThrow());
-            last.counts().duplicates().filter(any -> exactlyOnce).ifPresent(problem -> {
-                throw new AssertionFailedError(problem);
-            });
+            Processing last =
+                    Waits.lastState(timeout, () -> read(topics, output, exactlyOnce, first), Processing::isFinal);
+            last.requirePassed(last.isFinal() ? List.of() : List.of("waited for " + DurationText.format(timeout)));
         }
     }
 
-    private record Comparison(ResultCounts counts, Optional<String> problem) {}
+    /** Returns an item that does not pass if the assertion was never completed. */
+    Optional<Item> unfinished() {
+        return compared
+                ? Optional.empty()
+                : Optional.of(new Item.Untested(
+                        "everyRecordOf(\"" + input + "\") lacks reaches(..) or reachesExactlyOnce(..)"));
+    }
 
-    /** The backlog is read first, because the results that follow it are then complete. */
-    private Comparison read(TestTopics topics, String output, boolean needsCommits) {
+    /**
+     * Reads the backlog and the extents first, because the records that follow them are then complete.
+     *
+     * @param first the extents of the input when they were first read
+     */
+    private Processing read(TestTopics topics, String output, boolean exactlyOnce, Map<TopicPartition, Extent> first) {
+        Observer observer = run.live().observer();
+        List<Item> incomplete = new ArrayList<>();
         try {
-            Optional<String> backlog = needsCommits ? topics.backlog(input, output, groups) : Optional.empty();
+            for (Extent now : topics.extents(input, observer::logEndOffsets)) {
+                now.upTo(first.computeIfAbsent(now.partition(), any -> now))
+                        .unreadable()
+                        .ifPresent(incomplete::add);
+            }
+            if (exactlyOnce) {
+                topics.backlog(groups).between(input, output).ifPresent(incomplete::add);
+                topics.extents(output, observer::logEndOffsets)
+                        .forEach(now -> now.unreadable().ifPresent(incomplete::add));
+            }
             ResultCounts counts =
                     new ResultCounts(input, topics.read(input), inputId, output, topics.read(output), resultId);
-            return new Comparison(counts, counts.missing().or(() -> backlog));
+            return new Processing(counts, incomplete, exactlyOnce);
         } catch (KafkaException e) {
             ResultCounts none = new ResultCounts(input, List.of(), inputId, output, List.of(), resultId);
-            return new Comparison(none, Optional.of(input + " and " + output + " cannot be read: " + e.getMessage()));
+            return new Processing(
+                    none,
+                    List.of(new Item.Untested(input + " and " + output + " cannot be read: " + e.getMessage())),
+                    false);
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Item;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,21 +21,47 @@ record ResultCounts(
 
     private static final int MAX_EXAMPLES = 3;
 
-    /** Describes the inputs without a result. An assertion without any input would test nothing. */
-    Optional<String> missing() {
+    /** Returns the comparison of the inputs with their results. Without any input, it has not passed. */
+    Item missing() {
         if (inputs.isEmpty()) {
-            return Optional.of("no record has been written to " + input + " during this test");
+            return new Item.Untested("no record that was written to " + input + " during this test was found");
         }
         requireDistinctIds();
-        List<TopicRecord> unmatched = unmatched(inputs, inputId, results, resultId);
-        String hint = unmatched.size() == inputs.size() && !results.isEmpty()
-                ? "; no id matches, so choose the ids with byKey() or by(..). That of the first result is '"
-                        + resultId.apply(results.get(0)) + "'"
-                : "";
-        return Optional.of(unmatched)
-                .filter(any -> !any.isEmpty())
-                .map(lost -> lost.size() + " of " + inputs.size() + " records of " + input + " have no result in "
-                        + output + ": " + examples(lost, inputId) + hint);
+        int missing = withoutResult().size();
+        return new Item.Check(
+                missing + " of " + inputs.size() + " records of " + input + " have no result in " + output,
+                inputs.size(),
+                missing);
+    }
+
+    /** Returns the search for results beyond the first of each input. */
+    Item duplicates() {
+        int repeated = repeated().size();
+        return new Item.Check(
+                repeated + " of " + results.size() + " records of " + output + " repeat an earlier result",
+                results.size(),
+                repeated);
+    }
+
+    /** Returns lines with examples of the missing results and, if they are forbidden, of the repeated ones. */
+    List<String> examples(boolean exactlyOnce) {
+        List<String> lines = new ArrayList<>();
+        List<TopicRecord> missing = withoutResult();
+        if (!missing.isEmpty()) {
+            lines.add("without a result: " + examples(missing, inputId));
+        }
+        if (!missing.isEmpty() && missing.size() == inputs.size() && !results.isEmpty()) {
+            lines.add("no id matches, so choose the ids with byKey() or by(..). That of the first result is '"
+                    + resultId.apply(results.get(0)) + "'");
+        }
+        if (exactlyOnce && !repeated().isEmpty()) {
+            lines.add("repeated: " + examples(repeated(), resultId));
+        }
+        return lines;
+    }
+
+    private List<TopicRecord> withoutResult() {
+        return unmatched(inputs, inputId, results, resultId);
     }
 
     /** Otherwise, a duplicate of one input could stand for the missing result of another. */
@@ -50,16 +76,11 @@ record ResultCounts(
         }
     }
 
-    /** Describes the results beyond the first of each input. */
-    Optional<String> duplicates() {
+    private List<TopicRecord> repeated() {
         Set<String> ids = inputs.stream().map(inputId).collect(Collectors.toSet());
-        List<TopicRecord> extra = unmatched(results, resultId, inputs, inputId).stream()
+        return unmatched(results, resultId, inputs, inputId).stream()
                 .filter(result -> ids.contains(resultId.apply(result)))
                 .toList();
-        return Optional.of(extra)
-                .filter(any -> !any.isEmpty())
-                .map(copies -> copies.size() + " of " + results.size() + " records of " + output
-                        + " repeat an earlier result: " + examples(copies, resultId));
     }
 
     private static List<TopicRecord> unmatched(

@@ -11,6 +11,8 @@ public final class RunAssert {
 
     /** Starts an assertion on the committed records that a topic has received during this test. */
     public ProcessingAssert everyRecordOf(String topic) {
-        return new ProcessingAssert(run, topic);
+        ProcessingAssert assertion = new ProcessingAssert(run, topic);
+        run.began(assertion);
+        return assertion;
     }
 }

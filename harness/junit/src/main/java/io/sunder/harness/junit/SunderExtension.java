@@ -1,10 +1,13 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -206,7 +209,7 @@ final class SunderExtension
     }
 
     /**
-     * Checks the verdict unless the test asserted on the outcome. The run directory is kept only if the test failed.
+     * Decides what the test has asked for. The run directory is kept only if the test failed.
      */
     @Override
     public void afterEach(ExtensionContext context) throws InterruptedException {
@@ -221,14 +224,15 @@ final class SunderExtension
                                 "sunder.run.directory", kept.path().toString()));
                 return;
             }
-            if (!run.isOutcomeAsserted()) {
-                new HistoryAssert(run.finish()).matches(run.expected());
-            }
+            History history = run.finish();
+            HistoryAssert check = new HistoryAssert(history);
+            List<Item> items = new ArrayList<>(run.unfinishedAssertions());
+            items.add(history.item(run.expected()));
             // The topics of a shared cluster may be those of another test.
             if (annotation(context).clientTopics().length > 0 && shared(context).isEmpty()) {
-                new HistoryAssert(run.finish()).hasClientWrites();
+                items.add(check.clientWrites());
             }
-            publish(run.finish().verdict(), context);
+            publish(check.require(items), history.verdict(), context);
             run.directory().ifPresent(passed -> passed.delete());
         } finally {
             shared(context).ifPresent(cluster -> cluster.end(found.get()));
@@ -236,8 +240,8 @@ final class SunderExtension
     }
 
     /** A test that passes still says what was not checked. Few tools show entries, so warnings are also printed. */
-    private static void publish(Verdict verdict, ExtensionContext context) {
-        String summary = VerdictText.summary(verdict, false)
+    private static void publish(Decision decision, Verdict verdict, ExtensionContext context) {
+        String summary = Printable.line(decision.firstLine()) + "\n" + VerdictText.overview(verdict)
                 + verdict.warnings().stream()
                         .map(warning -> "warning: " + Printable.line(warning) + "\n")
                         .collect(Collectors.joining());
@@ -246,9 +250,7 @@ final class SunderExtension
         boolean clientsUntested = verdict.clients().stream()
                 .anyMatch(own ->
                         own.missedFaults() || (expectsClients && own.checked().isEmpty()));
-        if (verdict.guarantees().hasAllowedDamage()
-                || clientsUntested
-                || !verdict.warnings().isEmpty()) {
+        if (decision.damaged() || clientsUntested || !verdict.warnings().isEmpty()) {
             System.err.print("sunder: warning: " + context.getDisplayName() + ": " + summary);
         }
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * verdict.
  *
  * <p>When a test method returns, the verdict must be {@code valid}, or what the scenario expects. Only
- * {@link HistoryAssert#isValid}, {@link HistoryAssert#isInvalid} and {@link HistoryAssert#isUnknown} replace this
- * automatic check.
+ * {@link HistoryAssert#isValid}, {@link HistoryAssert#isInvalid} and {@link HistoryAssert#isUnknown} replace that
+ * expectation.
  *
  * <p>An annotation on a method replaces the one on its class entirely. The JUnit configuration parameters
  * {@code sunder.target}, {@code sunder.runtime}, {@code sunder.seed} and {@code sunder.store} override the annotation.

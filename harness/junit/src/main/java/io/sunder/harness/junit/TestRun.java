@@ -2,6 +2,7 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,7 +51,8 @@ final class TestRun implements RunListener, AutoCloseable {
     private volatile TestTopics.Start topicsAtStart = TestTopics.Start.EMPTY;
     private volatile boolean addressRequested;
     private volatile boolean historyRequested;
-    private volatile boolean outcomeAsserted;
+    private volatile Optional<ExpectedVerdict> asserted = Optional.empty();
+    private final List<ProcessingAssert> assertions = new CopyOnWriteArrayList<>();
 
     /** Executes a run, which reports to a test's run and ends early on a signal. */
     interface Execution {
@@ -214,13 +217,18 @@ final class TestRun implements RunListener, AutoCloseable {
     /** Heals all faults, performs the final read and checks the history. Further calls return the same result. */
     History finish() throws InterruptedException {
         historyRequested = true;
-        RunResult over = get(result);
-        return new History(over.directory().path(), over.verdict(), () -> outcomeAsserted = true);
+        return new History(get(result), outcome -> asserted = Optional.of(outcome));
     }
 
-    /** Returns whether the test has asserted on the verdict's outcome. */
-    boolean isOutcomeAsserted() {
-        return outcomeAsserted;
+    void began(ProcessingAssert assertion) {
+        assertions.add(assertion);
+    }
+
+    /** Returns an item for each assertion that the test has begun but not completed. */
+    List<Item> unfinishedAssertions() {
+        return assertions.stream()
+                .flatMap(assertion -> assertion.unfinished().stream())
+                .toList();
     }
 
     /** Returns a fault number that is unique in this run. */
@@ -228,8 +236,9 @@ final class TestRun implements RunListener, AutoCloseable {
         return faults.incrementAndGet();
     }
 
+    /** Returns the outcome that the test has asserted, or else that which its scenario expects. */
     ExpectedVerdict expected() {
-        return fullScenario ? settings.scenario().expected() : ExpectedVerdict.VALID;
+        return asserted.orElse(fullScenario ? settings.scenario().expected() : ExpectedVerdict.VALID);
     }
 
     private <T> T get(CompletableFuture<T> future) throws InterruptedException {

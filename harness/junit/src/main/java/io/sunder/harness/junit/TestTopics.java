@@ -3,12 +3,14 @@ package io.sunder.harness.junit;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.workloads.application.ApplicationTopics;
 import io.sunder.workloads.client.ClientDefaults;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -71,52 +73,38 @@ final class TestTopics implements AutoCloseable {
     }
 
     /**
-     * Says why a result may still be repeated; empty once every group has committed all that it consumes. Any of them
-     * may be a stage between the input and the output.
+     * Returns the extent of each partition of a topic.
      *
-     * @param only the groups of the application; if empty, all but those of Sunder's clients
+     * @param logEnds requests the log end offsets by partition. A broker other than Kafka may not report them
      */
-    Optional<String> backlog(String input, String output, List<String> only) {
-        List<String> groups = only.isEmpty()
+    List<Extent> extents(String topic, Function<List<String>, Map<String, Long>> logEnds) {
+        List<TopicPartition> partitions = topics.partitions(topic);
+        Map<String, Long> ends =
+                logEnds.apply(partitions.stream().map(TopicPartition::toString).toList());
+        List<Extent> extents = new ArrayList<>();
+        for (TopicPartition partition : partitions) {
+            long highWatermark = topics.endOffset(partition);
+            extents.add(new Extent(
+                    partition,
+                    start.offset(partition),
+                    topics.startOffset(partition),
+                    topics.stableOffset(partition),
+                    highWatermark,
+                    Math.max(highWatermark, ends.getOrDefault(partition.toString(), 0L))));
+        }
+        return extents;
+    }
+
+    /** Returns the backlog of some groups or, if none is named, of all but those of Sunder's clients. */
+    GroupBacklog backlog(List<String> named) {
+        List<String> groups = named.isEmpty()
                 ? topics.groups().stream()
                         .filter(group -> !ClientDefaults.isOwnGroup(group))
                         .toList()
-                : only;
-        String advice =
-                only.isEmpty() ? "; if it is not the application's, name those that are with consumedBy(..)" : "";
-        boolean consumed = false;
-        for (String group : groups) {
-            Map<TopicPartition, Long> offsets = topics.stableOffsets(group);
-            // The group of an earlier test may have ended.
-            Set<String> committed = offsets.entrySet().stream()
-                    .filter(entry -> entry.getValue() > start.offset(entry.getKey()))
-                    .map(entry -> entry.getKey().topic())
-                    .collect(Collectors.toSet());
-            Set<String> read = new TreeSet<>(committed);
-            topics.assigned(group).forEach(partition -> read.add(partition.topic()));
-            if (read.isEmpty() && offsets.isEmpty() && !start.groups().contains(group)) {
-                return Optional.of(
-                        "the group " + group + " has committed nothing, so it may still repeat results" + advice);
-            }
-            for (String topic : read) {
-                if (!topic.equals(output) && hasUncommitted(topic, offsets)) {
-                    return Optional.of("the group " + group + " has not committed all of " + topic
-                            + ", so it may still repeat results" + advice);
-                }
-            }
-            consumed |= committed.contains(input);
-        }
-        if (topics.partitions(output).stream().anyMatch(topics::hasOpenTransaction)) {
-            return Optional.of("a transaction is still open in " + output);
-        }
-        return consumed
-                ? Optional.empty()
-                : Optional.of("no group has committed an offset of " + input + ", so results may still be repeated");
-    }
-
-    private boolean hasUncommitted(String topic, Map<TopicPartition, Long> offsets) {
-        return topics.partitions(topic).stream()
-                .anyMatch(one -> topics.hasRecordFrom(one, Math.max(start.offset(one), offsets.getOrDefault(one, 0L))));
+                : named;
+        SortedMap<String, Set<TopicPartition>> assigned = new TreeMap<>();
+        groups.forEach(group -> assigned.put(group, topics.assigned(group)));
+        return new GroupBacklog(topics, start, assigned, !named.isEmpty());
     }
 
     @Override

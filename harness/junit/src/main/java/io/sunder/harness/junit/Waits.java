@@ -40,6 +40,15 @@ final class Waits {
      * @throws AssertionFailedError after the timeout
      */
     static <T> T until(Duration timeout, Supplier<T> state, Predicate<T> condition, Function<T, String> problem) {
+        T last = lastState(timeout, state, condition);
+        if (condition.test(last)) {
+            return last;
+        }
+        throw new AssertionFailedError("after " + DurationText.format(timeout) + ", " + problem.apply(last));
+    }
+
+    /** Returns the first state that meets a condition, or else the state after the timeout. */
+    static <T> T lastState(Duration timeout, Supplier<T> state, Predicate<T> condition) {
         try {
             return Awaitility.await()
                     .atMost(timeout.plus(POLL_INTERVAL))
@@ -49,11 +58,7 @@ final class Waits {
                     .dontCatchUncaughtExceptions()
                     .until(state::get, condition);
         } catch (ConditionTimeoutException e) {
-            T last = state.get();
-            if (condition.test(last)) {
-                return last;
-            }
-            throw new AssertionFailedError("after " + DurationText.format(timeout) + ", " + problem.apply(last));
+            return state.get();
         }
     }
 }

@@ -6,15 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoryAssertTest {
     private static final Path EXAMPLES = Path.of("../../histories/examples").toAbsolutePath();
@@ -36,7 +44,10 @@ class HistoryAssertTest {
         }) {
             String message = assertThrows(AssertionError.class, assertion::run).getMessage();
             assertTrue(message.contains("lost-write"), message);
-            assertTrue(message.matches("(?s)1 of \\d+ acknowledged records? was lost[^\\n]*\\ncause: .*"), message);
+            assertTrue(
+                    message.matches(
+                            "(?s)(INVALID|FAILED)  .*1 of \\d+ acknowledged records? was lost[^\\n]*\\ncause: .*"),
+                    message);
             assertTrue(
                     message.endsWith(
                             "report: " + EXAMPLES.resolve("report.html").normalize()),
@@ -75,7 +86,7 @@ class HistoryAssertTest {
                             () -> assertThat(history(name)).hasNoLostWrites(),
                             name)
                     .getMessage();
-            assertTrue(message.contains("\nexpected durability to hold, but it is "), message);
+            assertTrue(message.startsWith("FAILED  expected durability to hold, but it is "), message);
         }
     }
 
@@ -91,25 +102,62 @@ class HistoryAssertTest {
     @Test
     void onlyAnAssertionOnTheOutcomeReplacesTheAutomaticCheck() {
         AtomicBoolean asserted = new AtomicBoolean();
-        History duplicates = new History(
-                EXAMPLES, HistoryCheck.check(EXAMPLES.resolve("duplicate.jsonl")), () -> asserted.set(true));
+        History duplicates = new History(result(EXAMPLES.resolve("duplicate.jsonl")), outcome -> asserted.set(true));
         assertEquals(Outcome.INVALID, duplicates.verdict().outcome());
         assertThat(duplicates).upholds(Guarantee.CONSISTENT_READS).has(AnomalyKind.DUPLICATE);
+        assertThrows(AssertionError.class, () -> assertThat(duplicates).isValid());
         assertFalse(asserted.get());
         assertThat(duplicates).isInvalid();
         assertTrue(asserted.get());
     }
 
-    @Test
-    void anExpectedViolationAcceptsNoOther() {
-        ExpectedVerdict expected = new ExpectedVerdict("invalid", Set.of(AnomalyKind.DUPLICATE));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            healed-partition | valid   |           | PASSED
+            healed-partition | invalid |           | FAILED
+            vacuous-fault    | valid   |           | UNKNOWN
+            vacuous-fault    | invalid |           | UNKNOWN
+            vacuous-fault    | unknown |           | PASSED
+            duplicate        | valid   |           | FAILED
+            duplicate        | unknown |           | FAILED
+            duplicate        | invalid | DUPLICATE | PASSED
+            lost-write       | invalid | DUPLICATE | FAILED
+            """)
+    void theAutomaticCheckComparesTheRunWithWhatIsExpected(
+            String name, String verdict, AnomalyKind kind, Result result) {
+        ExpectedVerdict expected = new ExpectedVerdict(verdict, kind == null ? Set.of() : Set.of(kind));
 
-        assertThat(history("duplicate")).matches(expected);
-        assertThrows(
-                AssertionError.class, () -> assertThat(history("lost-write")).matches(expected));
+        assertEquals(result, history(name).item(expected).result());
+    }
+
+    @Test
+    void anExpectedViolationDoesNotHideAFaultWithoutEffect(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("history.jsonl"), """
+                {"index":0,"process":1,"type":"invoke","f":"send","value":[["send","a-0",1]]}
+                {"index":1,"process":1,"type":"ok","f":"send","value":[["send","a-0",[0,1]]]}
+                {"index":2,"process":2,"type":"invoke","f":"poll","value":[["poll"]]}
+                {"index":3,"process":2,"type":"ok","f":"poll","value":[["poll",{"a-0":[[0,1],[1,1]]}]]}
+                {"index":4,"process":"nemesis","type":"info","f":"cut","value":{"id":"f1","phase":"begin","targets":["1>2"]}}
+                {"index":5,"process":"nemesis","type":"info","f":"cut","value":{"id":"f1","phase":"end","targets":["1>2"]}}
+                """);
+        History withFault = new History(result(file), outcome -> {});
+
+        assertEquals(Outcome.INVALID, withFault.verdict().outcome());
+        assertThrows(AssertionError.class, () -> assertThat(withFault).isInvalid());
+    }
+
+    @Test
+    void sundersOwnWorkloadIsNoEvidenceForTheClientsOfATest() {
+        assertEquals(
+                Result.UNKNOWN,
+                assertThat(history("healed-partition")).clientWrites().result());
     }
 
     private static History history(String name) {
-        return new History(EXAMPLES, HistoryCheck.check(EXAMPLES.resolve(name + ".jsonl")), () -> {});
+        return new History(result(EXAMPLES.resolve(name + ".jsonl")), outcome -> {});
+    }
+
+    private static RunResult result(Path history) {
+        return RunResult.of(RunDirectory.of(EXAMPLES), HistoryCheck.examine(history));
     }
 }

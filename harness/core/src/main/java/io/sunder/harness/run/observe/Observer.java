@@ -258,6 +258,17 @@ public final class Observer implements AutoCloseable {
                 .max();
     }
 
+    /** Requests the log end offsets of partitions, and returns the highest of the replicas that respond. */
+    public Map<String, Long> logEndOffsets(List<String> partitions) {
+        Map<String, Long> ends = new HashMap<>();
+        for (int broker : brokers.numbers()) {
+            try (ObserverConnection connection = new ObserverConnection(brokers, broker, END_OFFSET_TIMEOUT)) {
+                connection.endOffsets(partitions).forEach((partition, end) -> ends.merge(partition, end, Math::max));
+            }
+        }
+        return ends;
+    }
+
     private Map<Integer, Response> fresh() {
         Map<Integer, Response> fresh = new HashMap<>(responses);
         fresh.values().removeIf(response -> !isFresh(response));

@@ -1,0 +1,42 @@
+package io.sunder.harness.junit;
+
+import io.sunder.harness.decision.Item;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The offsets that a partition has received during a test, and those that a consumer of committed records can read.
+ *
+ * @param firstOffset the end offset before the test
+ * @param logEndOffset the end of the longest replica, which includes every acknowledged record that still exists
+ */
+record Extent(
+        TopicPartition partition,
+        long firstOffset,
+        long logStartOffset,
+        long lastStableOffset,
+        long highWatermark,
+        long logEndOffset) {
+
+    /** Returns a copy that ends no later than an earlier one, so that a producer which continues is not waited for. */
+    Extent upTo(Extent earlier) {
+        long end = Math.min(logEndOffset, earlier.logEndOffset);
+        return new Extent(partition, firstOffset, logStartOffset, lastStableOffset, Math.min(highWatermark, end), end);
+    }
+
+    /** Returns why a read would miss some of the records; empty if it would not. */
+    Optional<Item> unreadable() {
+        if (logStartOffset > firstOffset) {
+            return untested(firstOffset, logStartOffset, "were deleted, so they cannot be compared");
+        } else if (lastStableOffset < highWatermark) {
+            return untested(lastStableOffset, logEndOffset, "cannot be read, because a transaction is still open");
+        } else if (highWatermark < logEndOffset) {
+            return untested(highWatermark, logEndOffset, "cannot be read, because they are not replicated yet");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Item> untested(long from, long to, String why) {
+        return Optional.of(new Item.Untested("offsets " + from + "-" + (to - 1) + " of " + partition + " " + why));
+    }
+}

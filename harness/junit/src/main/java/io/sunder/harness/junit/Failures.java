@@ -1,0 +1,38 @@
+package io.sunder.harness.junit;
+
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.decision.RunItem;
+import io.sunder.histories.verdict.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.opentest4j.AssertionFailedError;
+
+/** Turns a {@link Decision} that has not passed into the failure of a test. */
+final class Failures {
+    private Failures() {}
+
+    /**
+     * Decides the items, and returns the decision if they pass.
+     *
+     * @param details returns the lines of the message that follow the first line and the reasons of the other items
+     * @throws AssertionFailedError if they do not pass
+     */
+    static Decision requirePassed(List<Item> items, Function<Decision, List<String>> details) {
+        Decision decision = Decision.of(items);
+        if (decision.result() == Result.PASSED) {
+            return decision;
+        }
+        List<String> lines = new ArrayList<>(List.of(decision.firstLine()));
+        items.stream()
+                .filter(item -> item.result() != Result.PASSED && !(item instanceof RunItem))
+                .map(Item::reason)
+                .filter(reason -> !reason.equals(decision.sentence()))
+                .forEach(lines::add);
+        lines.addAll(details.apply(decision));
+        throw new AssertionFailedError(lines.stream().map(Printable::line).collect(Collectors.joining("\n")));
+    }
+}

@@ -1,0 +1,38 @@
+package io.sunder.harness.junit;
+
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.opentest4j.AssertionFailedError;
+
+/**
+ * What one read of the topics has shown to a {@link ProcessingAssert}.
+ *
+ * @param incomplete the reasons why the counts may lack records, or may still change
+ */
+record Processing(ResultCounts counts, List<Item> incomplete, boolean exactlyOnce) {
+
+    /** Returns whether waiting would change nothing: all inputs are known, and each has a result. */
+    boolean isFinal() {
+        return incomplete.isEmpty() && counts.missing().result() == Result.PASSED;
+    }
+
+    List<Item> items() {
+        List<Item> items = new ArrayList<>(incomplete);
+        items.add(counts.missing());
+        if (exactlyOnce) {
+            items.add(counts.duplicates());
+        }
+        return items;
+    }
+
+    /** Throws an {@link AssertionFailedError} unless the items pass. Its message includes the notes. */
+    void requirePassed(List<String> notes) {
+        Failures.requirePassed(
+                items(),
+                decision -> Stream.concat(counts.examples(exactlyOnce).stream(), notes.stream())
+                        .toList());
+    }
+}
