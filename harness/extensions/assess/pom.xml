@@ -79,6 +79,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.sunder</groupId>
+          <artifactId>sunder-campaign</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -22,7 +22,7 @@ record Advice(FailureRun before, List<Remedy> remedies, FailureRun after) {
      */
     boolean cures() {
         return before.lost() > 0
-                ? after.survival() == Status.VALID
+                ? after.isSurvived()
                 : after.lost() == 0 && after.result().status() == Status.VALID && !after.hasLastingOutage();
     }
 

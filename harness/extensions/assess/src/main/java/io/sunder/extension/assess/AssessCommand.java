@@ -46,8 +46,8 @@ import picocli.CommandLine.Parameters;
             "  sunder assess kafka.yaml topics.yaml producer.properties",
             "  sunder assess compose.yaml --require leader-crash,zone-failure",
             "",
-            "Exit code: 1 if a required failure lost acknowledged records or broke a guarantee, else 255 after a harness",
-            "error, else 2 if a failure was not run, or a required one is unknown or is permitted to lose records, else 0."
+            "Exit code: 1 if a required failure lost acknowledged records, or Kafka broke a guarantee; else 255 after a",
+            "harness error; else 2 if a failure was not run or is unknown, or a required one may lose records; else 0."
         })
 public final class AssessCommand implements Callable<Integer>, Subcommand {
 
@@ -120,7 +120,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
                     directory);
             AssessmentReport report = new Assessment(configuration, options, shutdown.runs(), console).run();
             print(report, console);
-            return shutdown.exitWith(ExitCode.of(report.status()));
+            return shutdown.exitWith(ExitCode.of(report.decision()));
         }
     }
 
@@ -139,8 +139,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
     }
 
     private void print(AssessmentReport report, Console console) {
-        console.conclude(ExitCode.summary(ExitCode.of(report.status()), "PASSED", "FAILED", report.headline())
-                .amberIf(report.hasDamage()));
+        console.conclude(report.decision().summary());
         report.lines().forEach(console::result);
         console.verbatim(console.render(TerminalSummary.sequel()
                 .addPath("report", NextCommands.relative(directory.resolve(CampaignHtml.FILE)))

@@ -9,6 +9,8 @@ import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
@@ -53,8 +55,8 @@ final class AssessmentFiles {
         ObjectNode root = JsonMapper.shared()
                 .createObjectNode()
                 .put("format", "sunder-assessment/1")
-                .put("verdict", report.status().json())
-                .put("headline", report.headline())
+                .put("result", report.decision().result().json())
+                .put("headline", report.decision().sentence())
                 .put("tested", report.tested());
         ArrayNode failures = root.putArray("failures");
         report.rows.forEach(row -> putRun(failures.addObject(), row).put("required", report.isRequired(row)));
@@ -93,7 +95,7 @@ final class AssessmentFiles {
     }
 
     /** Each failure is a test case, which passes unless it decides the exit code. */
-    private static CampaignReport asCampaign(AssessmentReport report) {
+    static CampaignReport asCampaign(AssessmentReport report) {
         List<PlanEntry> entries = report.rows.stream()
                 .map(row -> new PlanEntry(
                         row.failure().name(), report.options.seed(), row.file().toString()))
@@ -101,7 +103,7 @@ final class AssessmentFiles {
         List<RunSummary> results = report.rows.stream()
                 .map(row -> RunSummary.of(
                                 row.result().key(),
-                                report.status(row),
+                                status(report.result(row)),
                                 Status.VALID,
                                 row.lost() > 0 && report.isRequired(row) ? Map.of("lost-write", row.lost()) : Map.of(),
                                 row.problem().orElse(""))
@@ -126,12 +128,21 @@ final class AssessmentFiles {
                 OptionalInt.empty());
     }
 
+    private static Status status(Result result) {
+        return switch (result) {
+            case PASSED -> Status.VALID;
+            case FAILED -> Status.INVALID;
+            case PENDING, UNKNOWN -> Status.UNKNOWN;
+            case ERROR -> Status.HARNESS_ERROR;
+        };
+    }
+
     private static String html(AssessmentReport report) {
-        String outcome = asCampaign(report).decision().label();
+        Decision decision = report.decision();
         Map<String, Object> model = new HashMap<>();
-        model.put("outcome", outcome);
-        model.put("tone", tone(report.status(), report.hasDamage()));
-        model.put("headline", report.headline());
+        model.put("outcome", decision.label());
+        model.put("tone", tone(decision.result(), decision.damaged()));
+        model.put("headline", decision.sentence());
         model.put("tested", report.tested());
         model.put("warnings", report.warnings());
         model.put("columns", AssessmentTable.COLUMNS);
@@ -142,7 +153,7 @@ final class AssessmentFiles {
                                 report,
                                 row,
                                 row.failure().written().about(),
-                                tone(report.status(row), row.survival() != Status.VALID || row.hasLastingOutage())))
+                                tone(report.result(row), !row.isSurvived() || row.hasLastingOutage())))
                         .toList());
         model.put("footnotes", report.footnotes());
         model.put(
@@ -155,13 +166,13 @@ final class AssessmentFiles {
                                 tried.cures() ? "valid" : "unknown"))
                         .toList());
         model.put("notes", report.configuration.notes());
-        return HtmlTemplates.render("assessment", outcome + ": " + report.headline(), model);
+        return HtmlTemplates.render("assessment", decision.firstLine(), model);
     }
 
-    private static String tone(Status status, boolean damaged) {
-        return status == Status.VALID
+    private static String tone(Result result, boolean damaged) {
+        return result == Result.PASSED
                 ? HtmlTemplates.tone("valid", damaged)
-                : status == Status.INVALID ? "failed" : "unknown";
+                : result == Result.FAILED ? "failed" : "unknown";
     }
 
     private static Map<String, Object> row(AssessmentReport report, FailureRun run, String about, String tone) {

@@ -6,6 +6,9 @@ import io.sunder.extension.assess.Assessment.Options;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.TestedSummary;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
@@ -14,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,70 +53,20 @@ public final class AssessmentReport {
         return required.contains(row.failure().name());
     }
 
-    /**
-     * A failure that is not required may lose records. It must still have a verdict, or the table would be incomplete.
-     */
-    Status status(FailureRun row) {
-        return isRequired(row) || row.damage().isEmpty() ? row.survival() : Status.VALID;
+    Result result(FailureRun row) {
+        return Decision.of(row.items(isRequired(row))).result();
     }
 
-    /**
-     * Returns the worst status of the failures. It is valid only if all have run, and the required ones were survived.
-     */
-    public Status status() {
-        return Stream.of(Status.INVALID, Status.HARNESS_ERROR, Status.UNKNOWN)
-                .filter(status -> rows.stream().anyMatch(row -> status(row) == status))
-                .findFirst()
-                .orElse(Status.VALID);
-    }
-
-    /** Returns whether any failure, required or not, was not shown to be survived. */
-    public boolean hasDamage() {
-        return rows.stream().anyMatch(row -> row.survival() != Status.VALID);
-    }
-
-    /** Returns the first line, without the status. */
-    public String headline() {
-        List<String> clauses = new ArrayList<>();
-        long losing = rows.stream().filter(row -> row.lost() > 0).count();
-        String losses = losing + " of " + counted(rows.size(), "failure") + " lost acknowledged records";
-        Optional<String> mustNot = names(row -> isRequired(row) && row.lost() > 0);
-        if (mustNot.isPresent()) {
-            clauses.add(losses + "; none may be lost in " + mustNot.get());
-        }
-        names(row -> row.result().status() == Status.INVALID)
-                .ifPresent(names -> clauses.add("Kafka violated a guarantee in " + names));
-        names(row -> row.damage().isEmpty() || (row.lost() == 0 && row.result().status() == Status.UNKNOWN))
-                .ifPresent(names -> clauses.add("no result for " + names));
-        if (mustNot.isEmpty()) {
-            names(row -> isRequired(row)
-                            && row.damage().filter(Damage::wasLucky).isPresent())
-                    .ifPresent(names -> clauses.add("the settings permit a loss in " + names));
-            if (status() == Status.VALID) {
-                clauses.add(
-                        0,
-                        options.required().isEmpty()
-                                ? "no failure of a single node or disk lost an acknowledged record"
-                                : "no required failure lost an acknowledged record");
-            }
-            names(row -> row.lost() > 0).ifPresent(names -> clauses.add(names + " lost records"));
-        }
-        if (status() == Status.VALID && configuration.scenario().cluster().controllers() < 3) {
-            clauses.add("the loss of a controller's disk was not tested, and no quorum would be left");
-        }
-        names(FailureRun::hasLastingOutage).ifPresent(names -> clauses.add("a lasting outage in " + names));
-        return String.join("; ", clauses);
-    }
-
-    private Optional<String> names(Predicate<FailureRun> test) {
-        List<String> names =
-                rows.stream().filter(test).map(row -> row.failure().name()).toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        names.size() > 3
-                                ? names.get(0) + " and " + (names.size() - 1) + " more"
-                                : String.join(", ", names));
+    /** Returns the result and the first line. */
+    public Decision decision() {
+        List<Item> items = new ArrayList<>();
+        rows.forEach(row -> items.addAll(row.items(isRequired(row))));
+        long tried = rows.stream().filter(this::isRequired).count();
+        items.add(
+                tried == 0
+                        ? new Item.Untested("no required failure applies")
+                        : new Item.Check("no required failure lost an acknowledged record", tried, 0));
+        return Decision.of(items);
     }
 
     /** Describes the cluster, with the settings that were in effect. */
@@ -148,14 +100,16 @@ public final class AssessmentReport {
     }
 
     /**
-     * Returns what the table cannot show: its marks, runs without a clear result, and the failures that do not apply.
+     * Returns what the table cannot show: its marks, runs without a clear result, lasting outages, and the failures that do not apply.
      */
     List<String> footnotes() {
         Map<String, List<String>> namesByText = new LinkedHashMap<>();
         for (FailureRun row : rows) {
-            Stream.concat(
+            Stream.of(
                             row.problem().filter(any -> row.result().status() != Status.VALID).stream(),
+                            Stream.of("a lasting outage").filter(any -> row.hasLastingOutage()),
                             row.scenario().remarks().stream())
+                    .flatMap(Function.identity())
                     .forEach(text -> namesByText
                             .computeIfAbsent(text, unused -> new ArrayList<>())
                             .add(row.failure().name()));
@@ -168,6 +122,9 @@ public final class AssessmentReport {
             lines.add("* the settings permit a loss, which this run did not show");
         }
         namesByText.forEach((text, names) -> lines.add(String.join(", ", names) + ": " + text));
+        if (configuration.scenario().cluster().controllers() < 3) {
+            lines.add("the loss of a controller's disk was not tested, and no quorum would be left");
+        }
         return lines;
     }
 

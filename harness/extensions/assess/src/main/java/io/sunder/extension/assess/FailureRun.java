@@ -1,8 +1,13 @@
 package io.sunder.extension.assess;
 
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,20 +43,36 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
         return failure().usualOutage().filter(usual -> ms > usual.toMillis()).isPresent();
     }
 
-    /** Returns whether the failure was survived: valid only if nothing was lost, and nothing could have been. */
-    Status survival() {
-        if (lost() > 0) {
-            return Status.INVALID;
+    /**
+     * Returns what was asked of this failure. Any failure must have been tried. One that is not required may lose what the
+     * settings allow, and may show a known bug of Kafka. A required one must not lose records, or be able to.
+     */
+    List<Item> items(boolean required) {
+        String name = failure().name();
+        if (damage.isEmpty()) {
+            return List.of(result.hasVerdict() ? new Item.Untested(name + " was not run") : result.item());
+        } else if (!required) {
+            return List.of(result.against(Baseline.kafka()).item());
+        } else if (lost() > 0) {
+            return List.of(
+                    new Item.Check(name + " lost " + counted(lost(), "acknowledged record"), lost(), lost()),
+                    result.item());
+        } else if (damage.get().wasLucky()) {
+            return List.of(
+                    result.item(),
+                    new Item.Untested("the settings permit a loss in " + name + ", which this run did not show"));
         }
-        return result.status() == Status.VALID
-                        && damage.filter(Damage::wasLucky).isPresent()
-                ? Status.UNKNOWN
-                : result.status();
+        return List.of(result.item());
+    }
+
+    /** Returns whether it would pass as a required failure. */
+    boolean isSurvived() {
+        return Decision.of(items(true)).result() == Result.PASSED;
     }
 
     /** Says why it was not survived; empty if it was. */
     Optional<String> problem() {
-        if (survival() == Status.VALID) {
+        if (isSurvived()) {
             return Optional.empty();
         }
         return Optional.of(

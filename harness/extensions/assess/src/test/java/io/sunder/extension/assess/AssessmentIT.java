@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
@@ -142,8 +143,7 @@ class AssessmentIT {
     void aLossFailsTheAssessmentInAllItsSummaries() throws IOException, InterruptedException {
         AssessmentReport report = assess(ACKS_1.files, ACKS_1.failure, Set.of(), 1);
 
-        assertThat(report.headline())
-                .isEqualTo("1 of 1 failure lost acknowledged records; none may be lost in leader-crash");
+        assertThat(report.decision().firstLine()).startsWith("FAILED  leader-crash lost ");
         assertThat(report.cures())
                 .singleElement()
                 .asString()
@@ -161,9 +161,10 @@ class AssessmentIT {
     void aWeaknessShowsAndItsAdviceCuresIt(Weakness weakness, long seed) throws IOException, InterruptedException {
         AssessmentReport report = assess(weakness.files, weakness.failure, Set.of(weakness.failure), seed);
         String text = String.join("\n", report.lines());
-        System.out.println(weakness + ", seed " + seed + ": " + report.headline() + "\n" + text);
+        System.out.println(
+                weakness + ", seed " + seed + ": " + report.decision().firstLine() + "\n" + text);
 
-        assertThat(report.status()).as(text).isEqualTo(weakness.loses ? Status.INVALID : Status.VALID);
+        assertThat(report.decision().result()).as(text).isEqualTo(weakness.loses ? Result.FAILED : Result.PASSED);
         assertThat(report.rows.get(0).result().status()).as(text).isEqualTo(Status.VALID);
         assertThat(report.cures())
                 .as(text)
@@ -182,9 +183,12 @@ class AssessmentIT {
 
         AssessmentReport report = assess(files, ".*", Set.of(), seed);
 
-        assertThat(report.headline())
-                .as(String.join("\n", report.lines()))
-                .isEqualTo("no failure of a single node or disk lost an acknowledged record; power-loss lost records");
-        assertThat(report.status()).isEqualTo(Status.VALID);
+        String text = String.join("\n", report.lines());
+        assertThat(report.decision().result()).as(text).isEqualTo(Result.PASSED);
+        assertThat(report.rows)
+                .as(text)
+                .filteredOn(row -> row.lost() > 0 || row.hasLastingOutage())
+                .extracting(row -> row.failure().name())
+                .containsExactly("power-loss");
     }
 }

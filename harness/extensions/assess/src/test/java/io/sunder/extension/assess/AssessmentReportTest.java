@@ -3,9 +3,11 @@ package io.sunder.extension.assess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.assess.input.Configuration;
-import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -13,44 +15,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AssessmentReportTest {
 
+    private static final Configuration CONFIGURATION =
+            new Configuration(ScenarioFile.parse("a", "name: a"), false, false, Map.of(), List.of());
+    private static final Failure TRIED = Failure.standard().get(0);
+    private static final Failure SURVIVED = Failure.standard().get(1);
+
+    /** The first failure has the given result. A second one is required, and was survived. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            true  | VALID         | 0  | false | VALID         | no failure of a single node or disk lost
-            true  | VALID         | 7  | true  | INVALID       | 1 of 1 failure lost acknowledged records
-            true  | UNKNOWN       | 7  | true  | INVALID       | 1 of 1 failure lost acknowledged records
-            true  | VALID         | 0  | true  | UNKNOWN       | the settings permit a loss in leader-crash
-            true  | UNKNOWN       | 0  | false | UNKNOWN       | no result for leader-crash
-            true  | INVALID       | 0  | false | INVALID       | Kafka violated a guarantee in leader-crash
-            false | VALID         | 7  | true  | VALID         | leader-crash lost records
-            false | INVALID       | 0  | false | VALID         | Kafka violated a guarantee in leader-crash
-            false | UNKNOWN       | -1 | false | UNKNOWN       | no result for leader-crash
-            false | HARNESS_ERROR | -1 | false | HARNESS_ERROR | no result for leader-crash
+            true  | valid    | false | PASSED  | PASSED  no required failure lost
+            true  | loss     | true  | FAILED  | FAILED  leader-crash lost
+            true  | valid    | true  | UNKNOWN | UNKNOWN  the settings permit a loss in leader-crash
+            true  | unknown  | false | UNKNOWN | UNKNOWN  leader-crash
+            true  | invalid  | true  | FAILED  | FAILED  leader-crash
+            true  | not run  | false | UNKNOWN | UNKNOWN  leader-crash was not run
+            false | valid    | true  | PASSED  | PASSED  no required failure lost
+            false | loss     | true  | PASSED  | ALLOWED  only allowed losses
+            false | invalid  | false | FAILED  | FAILED  leader-crash
+            false | unknown  | false | UNKNOWN | UNKNOWN  leader-crash
+            false | not run  | false | UNKNOWN | UNKNOWN  leader-crash was not run
+            false | error    | false | ERROR   | ERROR  leader-crash
             """)
-    void onlyASurvivedFailureOrOneThatIsNotRequiredPasses(
-            boolean required, Status verdict, long lost, boolean permitted, Status expected, String headline) {
-        Configuration configuration =
-                new Configuration(ScenarioFile.parse("a", "name: a"), false, false, Map.of(), List.of());
-        Failure failure = Failure.standard().get(0);
-        FailureRun run = new FailureRun(
-                new FailureScenario(failure, configuration, true),
-                Path.of("leader-crash.yaml"),
-                RunSummary.of(new RunKey(failure.name(), 1), verdict, Status.VALID, Map.of(), ""),
-                lost < 0 ? Optional.empty() : Optional.of(new Damage(lost, 0, false, 0, 0, permitted, List.of())));
+    void everyFailureMustBeTriedAndARequiredOneSurvived(
+            boolean required, String run, boolean permitted, Result result, String firstLine) {
+        Set<String> names = required ? Set.of(TRIED.name(), SURVIVED.name()) : Set.of(SURVIVED.name());
 
-        AssessmentReport report = new AssessmentReport(
-                configuration,
-                new Assessment.Options(List.of(failure), Set.of(), RuntimeChoice.NONE, 1, 1, Path.of("results")),
-                required ? Set.of(failure.name()) : Set.of(),
-                List.of(run),
-                Map.of(),
-                List.of());
+        AssessmentReport report = report(names, run(TRIED, run, permitted), run(SURVIVED, "valid", false));
 
-        assertThat(report.status()).isEqualTo(expected);
-        assertThat(report.headline()).contains(headline);
+        assertThat(report.decision().result()).isEqualTo(result);
+        assertThat(report.decision().firstLine()).startsWith(firstLine);
+        assertThat(JUnitXml.of(AssessmentFiles.asCampaign(report)).contains("failures=\"0\" errors=\"0\""))
+                .isEqualTo(result == Result.PASSED);
+    }
+
+    @Test
+    void anAssessmentWithoutARequiredFailureDoesNotPass() {
+        assertThat(report(Set.of(), run(TRIED, "valid", false)).decision().result())
+                .isEqualTo(Result.UNKNOWN);
+    }
+
+    private static FailureRun run(Failure failure, String kind, boolean permitted) {
+        String name = failure.name();
+        RunSummary result = switch (kind) {
+            case "valid" -> Results.valid(name, 1);
+            case "loss" -> Results.allowedLoss(name, 1);
+            case "invalid" -> Results.invalid(name, 1);
+            case "error" -> Results.inconclusive(name, 1, Status.HARNESS_ERROR);
+            default -> Results.inconclusive(name, 1, Status.UNKNOWN);
+        };
+        Damage damage = new Damage(result.guarantees().records().lost(), 0, false, 0, 0, permitted, List.of());
+        return new FailureRun(
+                new FailureScenario(failure, CONFIGURATION, true),
+                Path.of(name + ".yaml"),
+                result,
+                kind.equals("not run") || kind.equals("error") ? Optional.empty() : Optional.of(damage));
+    }
+
+    private static AssessmentReport report(Set<String> required, FailureRun... rows) {
+        Assessment.Options options =
+                new Assessment.Options(Failure.standard(), Set.of(), RuntimeChoice.NONE, 1, 1, Path.of("results"));
+        return new AssessmentReport(CONFIGURATION, options, required, List.of(rows), Map.of(), List.of());
     }
 }
