@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The result of trying the crash points of a run, which is saved with that run.
  *
- * @param headline a sentence such as "No unsafe window at 24 of 600 points"
+ * @param headline a sentence such as "no unsafe window at 24 of 600 points"
  * @param undecided one line for each point that is neither safe nor unsafe, and for each effect without a crash
  * @param coverage the sentences that say what was tried, and what was not
  * @param cycle successive effects of one instance, which include the first window

@@ -49,7 +49,7 @@ class CrashPointsIT {
         Ended ended = sweep("idempotent");
 
         assertThat(ended.output())
-                .containsPattern("PASSED +No unsafe window at \\d+ of \\d+ points")
+                .containsPattern("PASSED +no unsafe window at \\d+ of \\d+ points")
                 .contains("before a write to ledgerList (LedgerApplication.java:");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
         assertThat(folder.resolve("store/latest/crash-points/junit.xml"))
@@ -146,14 +146,14 @@ class CrashPointsIT {
         try (SunderProcess sunder = SunderProcess.start(folder, command)) {
             await().atMost(LIMIT).until(() -> sunder.output().contains(" safe "));
             sunder.signal("INT");
-            assertThat(sunder.await(LIMIT).output()).doesNotContain("No unsafe window");
+            assertThat(sunder.await(LIMIT).output()).doesNotContain("no unsafe window");
         }
 
         Ended ended = sunder(command);
 
         assertThat(ended.output())
                 .contains("results of an interrupted command count")
-                .containsPattern("No unsafe window at (\\d+) of \\1 points");
+                .containsPattern("no unsafe window at (\\d+) of \\1 points");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
     }
 

@@ -1,5 +1,6 @@
 package io.sunder.extension.application.crash;
 
+import io.sunder.extension.application.crash.CrashSweep.Conclusion;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.cli.RunOutput;
@@ -10,6 +11,8 @@ import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -31,6 +34,7 @@ import io.sunder.workloads.application.Application;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -54,8 +58,8 @@ import picocli.CommandLine.Parameters;
             "  sunder crash-points billing.yaml",
             "  sunder crash-points billing.yaml --runtime process --keep-faults",
             "",
-            "Exit code: 1 if there is an unsafe window, or the first run is invalid; else 2 if a point is undecided, or a",
-            "program, call site or destination was never tried; else 0."
+            "Exit code: 1 if there is an unsafe window, or the first run is invalid; else 255 after a harness error;",
+            "else 2 if a point is undecided, or a program, call site or destination was never tried; else 0."
         })
 public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
 
@@ -89,25 +93,27 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
             Path directory = Path.of(scenario);
             if (!Files.isDirectory(directory)) {
                 RunResult first = runWithoutCrash(shutdown.runs(), console);
-                if (first.verdict().outcome() != Outcome.VALID) {
+                Decision withoutCrash = Decision.of(first.verdict());
+                if (withoutCrash.result() != Result.PASSED) {
                     console.note("no crash was tried, because the run is not valid without one");
-                    new RunOutput(console, first.verdict(), Decision.of(first.verdict()))
-                            .printVerdict(first.directory());
+                    new RunOutput(console, first.verdict(), withoutCrash).printVerdict(first.directory());
                     RunOutput.printSequel(console, first.directory(), first.verdict());
-                    return shutdown.exitWith(ExitCode.of(first.verdict().outcome()));
+                    return shutdown.exitWith(ExitCode.of(withoutCrash));
                 }
                 directory = first.directory().path();
             }
             SavedRun saved = SavedRun.open(directory.toString(), directory, options.overrides.trust.policy());
             saved.runtime().prepare(console);
             CrashSweep sweep = new CrashSweep(saved, all, new ParallelRunner(shutdown.runs()), console);
-            Optional<CrashPointSummary> summary = sweep.execute();
-            if (summary.isEmpty()) {
-                console.result("stopped; to continue: "
-                        + NextCommands.command("crash-points " + NextCommands.word(directory) + (all ? " --all" : "")));
-                return shutdown.exitWith(ExitCode.UNKNOWN);
+            Optional<Conclusion> conclusion = sweep.execute();
+            if (conclusion.isEmpty()) {
+                Decision stopped = Decision.of(List.of(new Item.Untested("stopped before all points were tried")));
+                String again = "crash-points " + NextCommands.word(directory) + (all ? " --all" : "");
+                console.conclude(stopped.summary().addNext(NextCommands.command(again), "continues"));
+                return shutdown.exitWith(ExitCode.of(stopped));
             }
-            return shutdown.exitWith(print(summary.get(), RunDirectory.of(saved.directory()), sweep, console));
+            print(conclusion.get(), RunDirectory.of(saved.directory()), sweep, console);
+            return shutdown.exitWith(ExitCode.of(conclusion.get().decision()));
         }
     }
 
@@ -161,11 +167,9 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
         return options.settings(swept, ScenarioWriter.textWithSecrets(swept), choice);
     }
 
-    private int print(CrashPointSummary summary, RunDirectory run, CrashSweep sweep, Console console) {
-        int code = !summary.windows().isEmpty()
-                ? ExitCode.INVALID
-                : summary.undecided().isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
-        console.conclude(ExitCode.summary(code, "PASSED", "FAILED", summary.headline()));
+    private void print(Conclusion conclusion, RunDirectory run, CrashSweep sweep, Console console) {
+        CrashPointSummary summary = conclusion.summary();
+        console.conclude(conclusion.decision().summary());
         summary.lines().forEach(console::result);
         console.verbatim(console.render(TerminalSummary.sequel()
                 .addPath("report", NextCommands.relative(run.report()))
@@ -173,6 +177,5 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
         if (json) {
             System.out.println(summary.json());
         }
-        return code;
     }
 }

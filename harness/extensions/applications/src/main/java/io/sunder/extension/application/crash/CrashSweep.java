@@ -17,6 +17,7 @@ import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.JUnitXml;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -63,6 +64,9 @@ public final class CrashSweep {
     private final Console console;
     private final ResultFile file;
     private final Map<CrashPoint, RunSummary> results = new LinkedHashMap<>();
+
+    /** The result of a sweep that was not stopped. */
+    public record Conclusion(Decision decision, CrashPointSummary summary) {}
 
     /**
      * Reads the points of a run.
@@ -127,7 +131,7 @@ public final class CrashSweep {
     }
 
     /** Tries the points, confirms the windows on real nodes, and saves the summary. Returns empty if it was stopped. */
-    public Optional<CrashPointSummary> execute() throws InterruptedException {
+    public Optional<Conclusion> execute() throws InterruptedException {
         if (Files.isSymbolicLink(directory)) {
             throw new UsageException(directory + " is a link; remove it");
         }
@@ -277,7 +281,7 @@ public final class CrashSweep {
         return new SweepReport(application, crashRuns.isExact(), schedule, recorded, sequence, results);
     }
 
-    private CrashPointSummary save(List<Window> windows, List<String> confirmations) {
+    private Conclusion save(List<Window> windows, List<String> confirmations) {
         SweepReport report = report();
         CrashPointSummary summary = report.summary(windows, index -> {
             Path scenario = scenarioFile(index + 1);
@@ -296,7 +300,7 @@ public final class CrashSweep {
         RunDirectory.write(CrashPointSummary.file(run.directory()), summary.json() + "\n");
         RunDirectory base = RunDirectory.of(run.directory());
         ReportFile.write(base.history(), base.report());
-        return summary;
+        return new Conclusion(report.decision(windows), summary);
     }
 
     /** Returns a path relative to the working directory, if it is below that. */

@@ -1,5 +1,7 @@
 package io.sunder.extension.application.crash;
 
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
 import io.sunder.extension.application.crash.PointSequence.Site;
 import io.sunder.extension.application.crash.WindowSearch.Window;
 import io.sunder.extension.application.deployment.CrashPoint;
@@ -11,8 +13,13 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.report.CrashPointSummary;
 import io.sunder.harness.report.CrashPointSummary.Step;
+import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.application.Application;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,12 +101,32 @@ record SweepReport(
                         Stream.concat(ends(windows.get(index)), evidence.apply(index).stream())
                                 .toList()))
                 .toList();
-        List<String> undecided = undecided();
-        String points = results.size() + " of " + sequence.all().size() + " points";
-        String headline = !windows.isEmpty()
-                ? windows.size() + (windows.size() == 1 ? " unsafe window" : " unsafe windows") + " at " + points
-                : "No unsafe window at " + points + (undecided.isEmpty() ? "" : ", but " + undecided.get(0));
-        return new CrashPointSummary(headline, described, undecided, coverage(), cycle(windows));
+        List<String> undecided = undecided().stream().map(Item::reason).toList();
+        return new CrashPointSummary(decision(windows).sentence(), described, undecided, coverage(), cycle(windows));
+    }
+
+    /** Decides the sweep. Its items are the search for windows, each crash, and each effect without a crash. */
+    Decision decision(List<Window> windows) {
+        long unsafe = results.values().stream()
+                .filter(result -> result.status() == Status.INVALID)
+                .count();
+        String found = unsafe == 0 ? "no unsafe window" : counted(windows.size(), "unsafe window");
+        List<Item> items = new ArrayList<>(undecided());
+        items.add(new Item.Check(
+                found + " at " + results.size() + " of " + sequence.all().size() + " points", results.size(), unsafe));
+        // A safe crash may still have lost what the settings allow.
+        results.forEach((point, result) -> {
+            if (result.status() == Status.VALID) {
+                items.add(new RunItem(
+                        Optional.of("point " + point.number()),
+                        Outcome.VALID,
+                        ExpectedVerdict.VALID,
+                        List.of(),
+                        List.of(),
+                        result.guarantees()));
+            }
+        });
+        return Decision.of(items);
     }
 
     private String sentence(Window window) {
@@ -140,14 +167,17 @@ record SweepReport(
                 .filter(any -> !point.place().isEmpty());
     }
 
-    private List<String> undecided() {
-        List<String> lines = new ArrayList<>(untried());
+    private List<Item> undecided() {
+        List<Item> items = new ArrayList<>();
+        untried().forEach(reason -> items.add(new Item.Untested(reason)));
         results.forEach((point, result) -> {
             if (isUndecided(result)) {
-                lines.add("point " + point.number() + ", " + point.describe() + ", is undecided: " + result.message());
+                String reason =
+                        "point " + point.number() + ", " + point.describe() + ", is undecided: " + result.message();
+                items.add(result.hasVerdict() ? new Item.Untested(reason) : new Item.HarnessError(reason));
             }
         });
-        return lines;
+        return items;
     }
 
     /** Describes each program, call site and destination without a crash. */
