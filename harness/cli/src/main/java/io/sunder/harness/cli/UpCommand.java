@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  sunder up quickstart -- pytest   a test suite under a scenario's faults",
             "",
             "The command's environment has SUNDER_HISTORY, SUNDER_RUN, and an application's variables, such as SUNDER_BOOTSTRAP.",
-            "The exit code is 1 if the command fails, otherwise that of the verdict."
+            "The exit code is 1 if the command fails, otherwise that of the verdict, which is unknown if a fault was refused."
         })
 final class UpCommand implements Callable<Integer> {
     private static final String DEFAULT_SCENARIO = "name: up\nworkload: {producers: 1, consumers: 1, rate: 20}\n";
@@ -98,14 +98,12 @@ final class UpCommand implements Callable<Integer> {
             RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
                     .with(listener.clients())
                     .execute(Instant.now(), listener);
-            RunOutput output = new RunOutput(console, result.verdict(), Decision.of(result.verdict()));
+            Decision decision = listener.decision(result.verdict());
+            RunOutput output = new RunOutput(console, result.verdict(), decision);
             listener.describeAppended().ifPresent(output::appended);
             output.printVerdict(result.directory());
             RunOutput.printSequel(console, result.directory(), result.verdict());
-            return shutdown.exitWith(
-                    listener.commandFailed()
-                            ? ExitCode.INVALID
-                            : ExitCode.of(result.verdict().outcome()));
+            return shutdown.exitWith(ExitCode.of(decision));
         } catch (StoppedException e) {
             console.result("sunder: " + e.getMessage());
             return ExitCode.UNKNOWN;

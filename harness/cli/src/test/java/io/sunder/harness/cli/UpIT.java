@@ -70,7 +70,7 @@ class UpIT {
                 "-c",
                 "sleep 600 & echo $! >orphan; exit 7");
         assertThat(up.output().replaceAll("\\s+", " "))
-                .contains("UNKNOWN", "failed with exit code 7", "before these faults were injected: late");
+                .contains("FAILED the command failed with exit code 7", "before these faults were injected: late");
         assertEquals(1, up.exitCode(), up.output());
         assertThat(ProcessIdentity.of(Long.parseLong(
                         Files.readString(folder.resolve("orphan")).strip())))
@@ -95,7 +95,10 @@ class UpIT {
             assertThat(reply("restart", "3")).contains("restarted broker-3");
             assertEquals(0, fault("quit"));
             Ended ended = up.await(LIMIT);
-            assertEquals(0, ended.exitCode(), ended.output());
+            assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
+            assertThat(ended.output().replaceAll("\\s+", " "))
+                    .containsOnlyOnce("vacuous")
+                    .contains("leader(mine-1)' was not carried out");
             assertEquals(ExitCode.USAGE, fault("status"));
         }
     }

@@ -7,6 +7,7 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.fault.nemesis.ScheduleReader;
 import io.sunder.harness.fault.node.StopFault;
+import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.observe.Observer;
 import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.scenario.Scenario;
@@ -14,6 +15,8 @@ import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.histories.history.event.NemesisEvent;
+import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.workloads.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +44,9 @@ public final class ControlCommands {
     private static final Pattern PLAIN = Pattern.compile("([a-z-]+):?\\s+(.+?)(?:\\s+for\\s+(\\S+))?");
     private static final Pattern PARTITION = Pattern.compile("([A-Za-z0-9._-]+)-([0-9]+)\\b");
     private static final int MAX_POLLS = 15;
+
+    /** The commands that inject nothing. A heal that fails is in the history already. */
+    private static final Set<String> WITHOUT_FAULT = Set.of("help", "status", "heal", "quit");
 
     /** The outcome of a command. */
     public enum Status {
@@ -67,6 +74,22 @@ public final class ControlCommands {
 
     /** Executes a command, and returns when it has completed. */
     Reply execute(String command) {
+        Reply reply = attempt(command);
+        untested(command, reply).ifPresent(live.history()::record);
+        return reply;
+    }
+
+    /** Returns the note that keeps a run from passing if a fault was requested in vain. A script may ignore the reply. */
+    static Optional<NemesisEvent.Note> untested(String command, Reply reply) {
+        String word = command.strip().split("\\s+", 2)[0];
+        if (reply.status() == Status.DONE || WITHOUT_FAULT.contains(word)) {
+            return Optional.empty();
+        }
+        String problem = "'sunder fault " + SecretSettings.maskedText(command.strip()) + "' was not carried out";
+        return Optional.of(new NemesisEvent.Note(NoteKind.UNTESTED, List.of(problem)));
+    }
+
+    private Reply attempt(String command) {
         String[] tokens = command.strip().split("\\s+", 2);
         Optional<String> argument = Arrays.stream(tokens).skip(1).findFirst();
         try {

@@ -2,6 +2,9 @@ package io.sunder.harness.cli.up;
 
 import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.cluster.ClientAccess;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
+import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.nemesis.FaultSpec;
@@ -16,6 +19,7 @@ import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.runtime.process.UserProgram;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
 import io.sunder.workloads.time.Clock;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +68,7 @@ public final class UpListener implements RunListener, AutoCloseable {
     private Optional<Process> process = Optional.empty();
     private Optional<OrphanGuard> guard = Optional.empty();
     private boolean pastLimit;
-    private boolean failed;
+    private OptionalInt exitCode = OptionalInt.empty();
 
     private record Parts(LiveRun live, ControlCommands commands, ControlSocket socket, AppendedEvents events) {}
 
@@ -203,10 +208,11 @@ public final class UpListener implements RunListener, AutoCloseable {
     private void checkExit(Process commandProcess) {
         if (commandProcess.isAlive()) {
             problems.add("'quit' was received before the command had exited");
-        } else if (commandProcess.exitValue() != 0) {
-            failed = true;
-            problems.add("the command failed with exit code " + commandProcess.exitValue());
+            return;
         }
+        exitCode = OptionalInt.of(commandProcess.exitValue());
+        // The history must not be valid either, since the command may have left its work undone.
+        ofCommand(commandProcess.exitValue()).ifPresent(failed -> problems.add(failed.reason()));
     }
 
     private void terminateCommand() {
@@ -248,9 +254,26 @@ public final class UpListener implements RunListener, AutoCloseable {
                 .map(events -> String.format(Locale.ROOT, "%,d events of yours are in the history", events.count()));
     }
 
-    /** Returns whether the command exited on its own with a non-zero exit code. */
-    public boolean commandFailed() {
-        return failed;
+    /** Decides the run, once it has this verdict. */
+    public Decision decision(Verdict verdict) {
+        return decision(verdict, exitCode);
+    }
+
+    /**
+     * Decides a run and its command. The verdict includes the faults that were never injected.
+     *
+     * @param exitCode empty if there is no command, or it did not exit on its own
+     */
+    static Decision decision(Verdict verdict, OptionalInt exitCode) {
+        List<Item> items = new ArrayList<>(List.of(RunItem.of(verdict)));
+        exitCode.ifPresent(code -> ofCommand(code).ifPresent(items::add));
+        return Decision.of(items);
+    }
+
+    private static Optional<Item> ofCommand(int exitCode) {
+        return exitCode == 0
+                ? Optional.empty()
+                : Optional.of(new Item.Check("the command failed with exit code " + exitCode, 1, 1));
     }
 
     @Override
