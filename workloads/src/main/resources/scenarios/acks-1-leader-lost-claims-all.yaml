@@ -14,7 +14,7 @@ time-limit: 20s
 faults:
   - {id: followers-cut, at: 3s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 7s}
   - {id: leader-killed, at: 6s, kill: leader(orders-0), restart-after: 7s}
-claim: {acks: all}
+contract: {acks: all}
 expect:
   invalid: [lost-write, vanished-read, inconsistent-offsets, nonmonotonic-send, realtime-reorder, end-offset-regression,
             stale-end-offset, incomplete-isr-member, ack-below-min-isr]

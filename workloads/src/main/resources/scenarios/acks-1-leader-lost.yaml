@@ -3,6 +3,7 @@ about: >
   Control: records are lost with acks=1, which is allowed. The leader acknowledges while its followers cannot fetch.
   Then it is killed, and a follower from the ISR is elected.
 target: kafka:4.4.0
+require: contract
 topics:
   - name: orders
     partitions: 1

@@ -4,6 +4,7 @@ about: >
   alone acknowledges writes. Then it is killed, and a follower is elected without those records. A broker that exposes a
   record as soon as it is acknowledged (Redpanda 14794) has exposed records that are then lost.
 target: target-broker
+require: contract
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 20000, replica.socket.timeout.ms: 30000}
 workload: {name: log, producers: 2, in-flight: 8, consumers: 2, rate: 400, producer: {acks: 1}}

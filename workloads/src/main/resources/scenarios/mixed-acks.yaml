@@ -4,6 +4,7 @@ about: >
   are cut off but still in the ISR. Records with acks=1 may be lost; records with acks=all may not. Each send is checked
   against its own acks.
 target: kafka:4.4.0
+require: contract
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
 # The followers must still be in the ISR when the leader is killed.
 properties: {replica.lag.time.max.ms: 30000}

@@ -13,7 +13,7 @@ time-limit: 22s
 faults:
   - {id: followers-cut, at: 3s, cut: {from: followers(orders-0), to: leader(orders-0)}, for: 9s}
   - {id: leader-killed, at: 8s, kill: leader(orders-0), restart-after: 7s}
-claim: {unclean-leader-election: false}
+contract: {unclean-leader-election: false}
 expect:
   invalid: [lost-write, vanished-read, inconsistent-offsets, nonmonotonic-send, realtime-reorder, end-offset-regression,
             stale-end-offset, incomplete-isr-member, ack-below-min-isr, duplicate, poll-skip, nonmonotonic-poll,

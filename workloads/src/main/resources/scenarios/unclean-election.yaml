@@ -3,6 +3,7 @@ about: >
   Control: an unclean election loses records, which the topic allows. Producers use acks=all, but one in-sync replica is
   enough. The leader is alone in the ISR, acknowledges, and is killed.
 target: kafka:4.4.0
+require: contract
 topics:
   - name: orders
     partitions: 1

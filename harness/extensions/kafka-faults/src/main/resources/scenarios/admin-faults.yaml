@@ -4,6 +4,7 @@ about: >
   settings change, and replication is throttled. After the last in-sync replica is killed, an unclean election is
   triggered. The loss is found, and allowed.
 target: kafka:4.4.0
+require: contract
 properties: {replica.fetch.max.bytes: 65536}
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 1}}]
 workload: {name: log, producers: 4, in-flight: 8, consumers: 2, rate: 200, record-size: 1000}

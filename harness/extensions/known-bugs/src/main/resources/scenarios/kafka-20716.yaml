@@ -4,6 +4,7 @@ about: >
   used again, so read_committed consumers stop there for ever. The topic allows the loss, so the verdict is valid,
   with an allowed hanging transaction.
 target: kafka:4.4.0
+require: contract
 topics:
   - {name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}
   - {name: invoices, partitions: 1, replication-factor: 2, replicas: [[3, 2]], config: {min.insync.replicas: 1, unclean.leader.election.enable: true}}

@@ -4,6 +4,7 @@ about: >
   broker truncates into its first batch, and joins the ISR without the leader's first records. Once it is elected,
   consumers miss them.
 target: kafka:4.4.0
+require: contract
 brokers: 2
 properties: {unclean.leader.election.interval.ms: 500}
 topics:

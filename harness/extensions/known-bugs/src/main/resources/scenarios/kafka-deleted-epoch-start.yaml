@@ -3,6 +3,7 @@ about: >
   A crash undoes a deletion of records, but not its effect on the leader epoch checkpoint. After unclean elections, the
   broker keeps divergent records, joins the ISR with them, and serves them.
 target: kafka:4.4.0
+require: contract
 brokers: 2
 topics:
   - name: orders

@@ -3,6 +3,7 @@ about: >
   A replica whose log is empty has no leader epoch, so it cannot notice that it has diverged. After an unclean election
   it skips committed records, joins the ISR without them, and loses them in a clean election.
 target: kafka:4.4.0
+require: contract
 brokers: 2
 topics:
   - name: orders

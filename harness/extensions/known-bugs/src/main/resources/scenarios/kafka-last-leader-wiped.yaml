@@ -3,6 +3,7 @@ about: >
   The last member of an ISR returns with an empty disk, after the other replicas. The controller should elect it as the
   last known leader. Here it is unfenced before it has reported its new log directory, and no leader is ever elected.
 target: kafka:4.4.0
+require: contract
 topics: [{name: orders, partitions: 1, replication-factor: 3, replicas: [[2, 1, 3]], config: {min.insync.replicas: 1}}]
 workload: {name: log, producers: 1, in-flight: 4, consumers: 1, rate: 5}
 time-limit: 40s

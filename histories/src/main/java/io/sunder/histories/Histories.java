@@ -2,6 +2,7 @@ package io.sunder.histories;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
@@ -45,6 +46,15 @@ public final class Histories {
             throw new IllegalArgumentException("maxExamples must be at least 1, but is " + maxExamples);
         }
         return HistoryCheck.check(HistorySource.of(file), maxExamples);
+    }
+
+    /**
+     * Checks a history against further requirements, as {@code --require} and {@code --contract} do.
+     *
+     * @throws HistoryException if the file is missing, unreadable or malformed
+     */
+    public static Verdict check(Path file, Requirements requirements) {
+        return HistoryCheck.check(HistorySource.of(file).requiring(requirements));
     }
 
     /** Returns the verdict as the text that {@code sunder check} prints, without colours. */

@@ -216,28 +216,28 @@ final class Checkers {
         boolean application =
                 history.header().flatMap(HistoryHeader::application).isPresent();
         if (!application) {
-            requireClaimsInAllTopics(partitions, report);
+            requireInAllTopics(partitions, report);
         }
         return CheckResult.merge(
                 List.of(report.result(), application ? run.partitions().withoutComparisons() : run.partitions()));
     }
 
-    /** A claim applies to every topic that was written, so the comparisons in one do not stand for the others. */
-    private void requireClaimsInAllTopics(SortedMap<String, CheckResult> partitions, Report report) {
-        for (Guarantee claimed : history.claim().guarantees()) {
+    /** A written guarantee applies to every topic that was written, so the comparisons in one do not stand for the others. */
+    private void requireInAllTopics(SortedMap<String, CheckResult> partitions, Report report) {
+        for (Guarantee required : history.requirements().guarantees()) {
             SortedMap<String, Boolean> compared = new TreeMap<>();
             partitions.forEach((name, result) -> {
                 if (result.records().acknowledged() > 0) {
-                    boolean any = result.comparisons().stream().anyMatch(made -> made.guarantee() == claimed);
+                    boolean any = result.comparisons().stream().anyMatch(made -> made.guarantee() == required);
                     compared.merge(HeaderTopic.nameOf(name), any, Boolean::logicalOr);
                 }
             });
             // A group need not consume every topic.
-            if (claimed != PROCESSING && compared.containsValue(true)) {
+            if (required != PROCESSING && compared.containsValue(true)) {
                 compared.values().removeIf(any -> any);
                 compared.keySet()
-                        .forEach(topic ->
-                                report.untested(claimed, "the topic " + topic, "no operation on it could have failed"));
+                        .forEach(topic -> report.untested(
+                                required, "the topic " + topic, "no operation on it could have failed"));
             }
         }
     }

@@ -2,8 +2,8 @@ package io.sunder.histories.check;
 
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.finding.CheckResult.Unit;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is
- * invalid if a guarantee is violated, and not valid if one is undecided, or was claimed and not checked.
+ * invalid if a guarantee is violated, and not valid if one is undecided, or was written in the requirements and not checked.
  */
 final class GuaranteeTable {
     private static final Gap NO_FETCHES = new Gap("the invariants", "the trace has no fetches of followers");
@@ -41,9 +41,9 @@ final class GuaranteeTable {
     private final List<Findings> breaches;
     private final List<UnknownReason> unknown;
 
-    GuaranteeTable(CheckResult result, Claim claim) {
+    GuaranteeTable(CheckResult result, Requirements requirements) {
         this.result = result;
-        this.listed = listed(result.findings(), claim);
+        this.listed = listed(result.findings(), requirements);
         this.breaches = Findings.mergeRoles(result.findings().stream()
                 .filter(found -> found.role() != Role.NORMAL)
                 .toList());
@@ -51,7 +51,7 @@ final class GuaranteeTable {
         listed.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.UNDECIDED)
                 .forEach(found -> unknown.add(undecided(found)));
-        claim.guarantees().forEach(this::requireChecked);
+        requirements.guarantees().forEach(this::requireChecked);
         GuaranteeResult durability = of(Guarantee.DURABILITY);
         if (durability.status() == Status.UNDECIDED && !accountsForUndecidedRecords()) {
             unknown.add(new UnknownReason(Kind.UNREAD_RECORDS, durability.summary()));
@@ -71,19 +71,22 @@ final class GuaranteeTable {
                                 kind == AnomalyKind.HANGING_TRANSACTION || kind == AnomalyKind.INCONSISTENT_OFFSETS);
     }
 
-    /** A consequence is left out only if a finding that is at least as severe is listed in its place. One that
-     * violates a claim is always listed, so that accepting another anomaly never accepts it.
+    /**
+     * A consequence is left out only if a finding that is at least as severe by the contract is listed in its place. One
+     * that breaks a written guarantee, or that only the requirements forbid, is always listed, so that accepting another
+     * anomaly never accepts it.
      */
-    private static List<Findings> listed(List<Findings> all, Claim claim) {
+    private static List<Findings> listed(List<Findings> all, Requirements requirements) {
         AnomalyClass worstCause = all.stream()
                 .filter(found -> found.role() == Role.BREACH)
-                .map(Findings::anomalyClass)
+                .map(Findings::classByContract)
                 .max(Comparator.naturalOrder())
                 .orElse(AnomalyClass.NOTE);
         return Findings.mergeRoles(all.stream()
                 .filter(found -> found.role() != Role.CONSEQUENCE
                         || found.anomalyClass().compareTo(worstCause) > 0
-                        || claim.has(found.kind().guarantee()))
+                        || !found.onlyRequired().isEmpty()
+                        || requirements.has(found.kind().guarantee()))
                 .toList());
     }
 
@@ -98,11 +101,11 @@ final class GuaranteeTable {
                 List.of(found.kind().guarantee()));
     }
 
-    private void requireChecked(Guarantee claimed) {
-        of(claimed).gaps().stream()
+    private void requireChecked(Guarantee required) {
+        of(required).gaps().stream()
                 .findFirst()
                 .ifPresent(gap -> unknown.add(new UnknownReason(
-                        Kind.CLAIM_NOT_CHECKED, claimed.json() + " is claimed, but " + gap.describe())));
+                        Kind.REQUIREMENT_NOT_CHECKED, required.json() + " is required, but " + gap.describe())));
     }
 
     /** Returns the anomalies that the verdict lists. */

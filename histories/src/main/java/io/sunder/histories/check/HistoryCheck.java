@@ -148,7 +148,7 @@ public final class HistoryCheck {
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */
     static Verdict verdict(String name, HistoryIndex history, CheckResult result) {
-        GuaranteeTable table = new GuaranteeTable(result, history.claim());
+        GuaranteeTable table = new GuaranteeTable(result, history.requirements());
         Map<String, Availability> availability = new TreeMap<>();
         Map<String, Long> cleanedRecords = new TreeMap<>();
         for (PartitionSummary partition : result.partitions()) {
@@ -169,7 +169,7 @@ public final class HistoryCheck {
                 history.summary().events(),
                 history.tally().counts(),
                 history.header().map(HistoryHeader::contract).orElseGet(Contract::strictest),
-                history.claim(),
+                history.requirements(),
                 history.header().map(HistoryHeader::topicContracts).orElseGet(Map::of),
                 table.findings(),
                 table.breaches(),

@@ -4,8 +4,8 @@ import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.history.ApplicationContract;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistoryPacker;
 import io.sunder.histories.history.read.HistoryPacker.PackedPiece;
 import io.sunder.histories.history.read.HistoryPacker.PartitionLoad;
@@ -77,7 +77,7 @@ public final class MultiPassCheck {
     private final List<PackedPiece> pieces;
     private final PackedBytes bytes;
     private final int maxExamples;
-    private final Claim claim;
+    private final Requirements requirements;
     private final Map<String, PartitionLoad> loads = new LinkedHashMap<>();
 
     /**
@@ -85,10 +85,10 @@ public final class MultiPassCheck {
      *
      * @param pieces the pieces of the history, in order
      * @param maxExamples the maximum number of examples of each kind and class
-     * @param claim what to check in addition to the claim of the header
+     * @param requirements what to check in addition to the requirements of the header
      */
-    public MultiPassCheck(List<PackedPiece> pieces, PackedBytes bytes, int maxExamples, Claim claim) {
-        this.claim = claim;
+    public MultiPassCheck(List<PackedPiece> pieces, PackedBytes bytes, int maxExamples, Requirements requirements) {
+        this.requirements = requirements;
         this.pieces = List.copyOf(pieces);
         this.bytes = bytes;
         this.maxExamples = maxExamples;
@@ -139,7 +139,7 @@ public final class MultiPassCheck {
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             PackedPiece piece = HistoryPacker.pack(source, "", Channels.newOutputStream(file));
             MultiPassCheck passes =
-                    new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples, source.claim());
+                    new MultiPassCheck(List.of(piece), packed -> fromStart(file), maxExamples, source.requirements());
             TraceFile trace = TraceFile.of(source);
             return passes.verdict(source.name(), trace, passes.plan(passBytes, 1), round -> {
                 List<PassResult> results = new ArrayList<>();
@@ -261,7 +261,7 @@ public final class MultiPassCheck {
 
     private HistoryIndex index(Predicate<String> chosen, Set<String> unsentValues) {
         return HistoryIndex.of(
-                claim,
+                requirements,
                 index -> new PackedHistory(index.partitionIds(), index.values(), chosen, unsentValues)
                         .replay(pieces, bytes, index));
     }

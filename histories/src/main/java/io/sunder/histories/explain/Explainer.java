@@ -5,8 +5,10 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.TraceBinding;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.RecordFinder.Subject;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.history.read.HistoryReader;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent;
@@ -47,12 +49,16 @@ public final class Explainer {
      * @throws io.sunder.histories.history.HistoryException if the file is missing, unreadable or malformed
      */
     public static Explanation explain(Path file, Query query) {
-        return explain(file, query, DEFAULT_MESSAGES);
+        return explain(file, Requirements.DEFAULT, query, DEFAULT_MESSAGES);
     }
 
-    /** Explains a record or an anomaly, with about this many messages of the protocol trace before the anomaly. */
-    public static Explanation explain(Path file, Query query, int messages) {
-        HistoryIndex historyIndex = HistoryIndex.of(file);
+    /**
+     * Explains a record or an anomaly, with about this many messages of the protocol trace before the anomaly.
+     *
+     * @param requirements what to check in addition to the requirements of the header
+     */
+    public static Explanation explain(Path file, Requirements requirements, Query query, int messages) {
+        HistoryIndex historyIndex = HistoryIndex.of(HistorySource.of(file).requiring(requirements));
         Explanation explanation = withoutMessages(file, historyIndex, query);
         TraceFile trace = TraceBinding.bind(TraceFile.of(file), historyIndex);
         MessageList list = MessageSelector.select(trace, focus(explanation, query, messages));

@@ -117,8 +117,9 @@ public record Explanation(
         AnomalyExample example = finding.example();
         String name = finding.kind().json() + " (" + finding.anomalyClass().json() + ")";
         line(text, "  " + name + ": " + example.explanation());
-        String permission =
-                finding.anomalyClass() == AnomalyClass.VIOLATION ? "only the claim forbids it: " : "allowed: ";
+        String permission = finding.anomalyClass() == AnomalyClass.VIOLATION
+                ? "it violates a required guarantee, although the contract allows it: "
+                : "allowed: ";
         example.clause().filter(printed::add).ifPresent(clause -> line(text, "      " + permission + clause));
         String context = String.join("; ", example.context());
         if (!context.isEmpty() && printed.add(context)) {

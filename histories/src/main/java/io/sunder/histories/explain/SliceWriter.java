@@ -53,6 +53,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     @Override
     public void header(byte[] bytes, int length) throws IOException {
         ObjectNode header = (ObjectNode) MAPPER.readTree(bytes, 0, length);
+        historyIndex.requirements().writeTo(header);
         header.set("slice", origin);
         originWritten = true;
         line(header);

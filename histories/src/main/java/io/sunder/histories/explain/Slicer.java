@@ -4,9 +4,11 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Selection.SliceOperation;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -62,14 +64,17 @@ public final class Slicer {
     /**
      * Extracts a slice and writes it to a file.
      *
+     * @param requirements what to check in addition to the requirements of the header; the slice records both
      * @param slice the output file ({@code .jsonl}, {@code .jsonl.gz} or {@code .jsonl.zst}); an existing file is
      *     replaced
      * @throws SliceException if there is no such finding, or no small slice reproduces it
      * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      * @throws IOException if the slice cannot be written
      */
-    public static HistorySlice cut(Path history, FindingChoice choice, Path slice) throws IOException {
-        CheckedHistory original = HistoryCheck.examine(history, choice::matches);
+    public static HistorySlice cut(Path history, Requirements requirements, FindingChoice choice, Path slice)
+            throws IOException {
+        HistoryIndex index = HistoryIndex.of(HistorySource.of(history).requiring(requirements));
+        CheckedHistory original = HistoryCheck.examine(history, index, choice::matches);
         // A candidate can show violations that the history does not have, so only the result gets the slice's name.
         Path candidate = slice.resolveSibling("candidate-" + UUID.randomUUID() + "-" + slice.getFileName());
         Slicer slicer = new Slicer(history, candidate, original, chosen(original, choice));
@@ -83,7 +88,7 @@ public final class Slicer {
         return new HistorySlice(
                 slicer.finding,
                 reproduced,
-                HistoryCheck.check(slice),
+                HistoryCheck.check(HistorySource.of(slice).requiring(requirements)),
                 original.verdict().events(),
                 Files.size(slice),
                 Files.size(history));
@@ -194,7 +199,10 @@ public final class Slicer {
     /** Writes and checks a slice. Returns the reproduced finding, unless it is missing or there are new violations. */
     private Optional<Finding> reproduced(Path source, Parts parts, List<SliceOperation> extra) throws IOException {
         select(source, parts, extra, slice);
-        CheckedHistory checked = HistoryCheck.examine(slice, other -> same(finding, other));
+        CheckedHistory checked = HistoryCheck.examine(
+                slice,
+                HistoryIndex.of(HistorySource.of(slice).requiring(historyIndex.requirements())),
+                other -> same(finding, other));
         return hasNoNewViolations(checked.verdict(), original.verdict())
                 ? checked.matches().stream().findFirst()
                 : Optional.empty();

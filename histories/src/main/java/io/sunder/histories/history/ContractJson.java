@@ -131,7 +131,7 @@ public final class ContractJson {
     }
 
     /**
-     * Reads a contract from JSON. Missing fields take default values, so a claim can list only what it changes.
+     * Reads a contract from JSON. Missing fields take default values, so an override can list only what it changes.
      *
      * @param node a JSON object; unknown fields are ignored
      * @param defaults supplies the values of missing fields
@@ -250,22 +250,32 @@ public final class ContractJson {
         return node;
     }
 
+    /** Returns the names of all fields of a contract. */
+    public static List<String> fieldNames() {
+        return List.copyOf(allFields().propertyNames());
+    }
+
+    private static ObjectNode allFields() {
+        ObjectNode all = write(Contract.strictest())
+                .put(ORDERED_SENDS, true)
+                .put(RESETS_TO_EARLIEST, true)
+                .put(FLUSH_MESSAGES, Contract.NEVER_FLUSHED)
+                .put(DELIVERY_COUNT_LIMIT, Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
+        write(NO_LIMITS, all);
+        return write(Lifetimes.DEFAULT, all);
+    }
+
     /**
      * Returns a value of a field's type.
      *
      * @throws IllegalArgumentException if a contract has no such field
      */
     static JsonNode requireField(String field) {
-        ObjectNode known = write(Contract.strictest())
-                .put(ORDERED_SENDS, true)
-                .put(RESETS_TO_EARLIEST, true)
-                .put(FLUSH_MESSAGES, Contract.NEVER_FLUSHED)
-                .put(DELIVERY_COUNT_LIMIT, Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
-        write(NO_LIMITS, known);
-        write(Lifetimes.DEFAULT, known);
+        ObjectNode known = allFields();
         if (!known.has(field)) {
             throw new IllegalArgumentException(
-                    "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames()));
+                    "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames())
+                            + "; Kafka's names are " + String.join(", ", KAFKA_NAMES.keySet()));
         }
         return known.get(field);
     }

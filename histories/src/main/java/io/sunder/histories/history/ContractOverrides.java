@@ -9,8 +9,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Some fields of a {@link Contract}, which replace those of another contract. A claim consists of overrides, and so
- * does the contract of a single topic. Immutable.
+ * Some fields of a {@link Contract}, which replace those of another contract. Assumed settings are overrides, and so
+ * is the contract of a single topic. Immutable.
  */
 public final class ContractOverrides {
     /** Overrides that change nothing. */

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param seed the run's random seed
  * @param target the system under test, such as {@code kafka:4.4.0}
  * @param contract the guarantees of the effective configuration, for each topic that does not override them
- * @param claim what is checked in all topics, whatever their configuration guarantees
+ * @param requirements what is checked in all topics, whatever their configuration guarantees
  * @param topics the run's topics
  * @param expectations the requirements for a valid verdict
  * @param started the wall-clock time that corresponds to time 0, if known
@@ -35,7 +34,7 @@ public record HistoryHeader(
         long seed,
         String target,
         Contract contract,
-        Claim claim,
+        Requirements requirements,
         List<HeaderTopic> topics,
         Expectations expectations,
         Optional<Instant> started,
@@ -55,21 +54,21 @@ public record HistoryHeader(
             long seed,
             String target,
             Contract contract,
-            Claim claim,
+            Requirements requirements,
             List<HeaderTopic> topics,
             Expectations expectations,
             Optional<Instant> started,
             Optional<Provenance> provenance) {
-        this(run, seed, target, contract, claim, topics, expectations, started, provenance, Optional.empty());
+        this(run, seed, target, contract, requirements, topics, expectations, started, provenance, Optional.empty());
     }
 
-    /** Creates a header without a start time, whose claim replaces every field of the contract. */
+    /** Creates a header without a start time, whose assumed contract replaces every field of the effective one. */
     public HistoryHeader(
             String run,
             long seed,
             String target,
             Contract contract,
-            Optional<Contract> claim,
+            Optional<Contract> assumed,
             List<HeaderTopic> topics,
             Expectations expectations) {
         this(
@@ -77,7 +76,7 @@ public record HistoryHeader(
                 seed,
                 target,
                 contract,
-                new Claim(Set.of(), claim.map(ContractOverrides::all).orElse(ContractOverrides.NONE)),
+                Requirements.assuming(assumed.map(ContractOverrides::all).orElse(ContractOverrides.NONE)),
                 topics,
                 expectations,
                 Optional.empty(),
@@ -87,7 +86,16 @@ public record HistoryHeader(
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
         return new HistoryHeader(
-                run, seed, target, contract, claim, topics, expectations, Optional.of(start), provenance, application);
+                run,
+                seed,
+                target,
+                contract,
+                requirements,
+                topics,
+                expectations,
+                Optional.of(start),
+                provenance,
+                application);
     }
 
     /** Returns the name by which a protocol trace refers to this history: the run, and the time of its start. */
@@ -98,23 +106,41 @@ public record HistoryHeader(
     /** Returns a copy for a run that tests an application. */
     public HistoryHeader with(ApplicationContract tested) {
         return new HistoryHeader(
-                run, seed, target, contract, claim, topics, expectations, started, provenance, Optional.of(tested));
+                run,
+                seed,
+                target,
+                contract,
+                requirements,
+                topics,
+                expectations,
+                started,
+                provenance,
+                Optional.of(tested));
     }
 
-    /** Returns a copy that also makes another claim. */
-    public HistoryHeader claiming(Claim more) {
+    /** Returns a copy with further requirements. */
+    public HistoryHeader requiring(Requirements more) {
         return new HistoryHeader(
-                run, seed, target, contract, claim.and(more), topics, expectations, started, provenance, application);
+                run,
+                seed,
+                target,
+                contract,
+                requirements.and(more),
+                topics,
+                expectations,
+                started,
+                provenance,
+                application);
     }
 
-    /** Returns the contract to check against: the effective one, with the claimed fields replaced. */
+    /** Returns the contract to check against: the effective one, with the assumed fields replaced. */
     public Contract judgedBy() {
-        return claim.applyTo(contract);
+        return requirements.applyTo(contract);
     }
 
-    /** Returns the contract to check a partition against: that of its topic, with the claimed fields replaced. */
+    /** Returns the contract to check a partition against: that of its topic, with the assumed fields replaced. */
     public Contract judgedBy(String partition) {
-        return claim.applyTo(contract(partition));
+        return requirements.applyTo(contract(partition));
     }
 
     /** Returns the guarantees of the effective configuration for a partition, such as {@code orders-0}. */
@@ -138,7 +164,7 @@ public record HistoryHeader(
 
     /**
      * Returns the JSON form: {@code {"format":"sunder-history/1","run":"...","seed":42,"target":"kafka:4.4.0",
-     * "contract":{...},"claim":{...},"topics":[{"name":"orders","partitions":2,"replication-factor":3}],
+     * "contract":{...},"assume":{...},"topics":[{"name":"orders","partitions":2,"replication-factor":3}],
      * "expect":{"min-acknowledged":10000,"unavailable-limit-ms":10000,"final-read":true}}}.
      */
     public ObjectNode toJson() {
@@ -149,9 +175,7 @@ public record HistoryHeader(
         node.put("target", target);
         started.ifPresent(start -> node.put("started", start.toString()));
         node.set("contract", ContractJson.write(contract));
-        if (!claim.isEmpty()) {
-            node.set("claim", claim.toJson());
-        }
+        requirements.writeTo(node);
         ArrayNode all = node.putArray("topics");
         for (HeaderTopic topic : topics) {
             ObjectNode entry = all.addObject()
@@ -188,7 +212,7 @@ public record HistoryHeader(
     }
 
     /**
-     * Reads a header from JSON. Only {@code format} is required. A claim, and the {@code contract} of a topic, list
+     * Reads a header from JSON. Only {@code format} is required. {@code assume}, and the {@code contract} of a topic, list
      * only the fields that they replace.
      *
      * @throws MalformedEventException if a field has the wrong type
@@ -200,15 +224,13 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Claim claim = StrictJson.field(node, "claim", ObjectNode.class)
-                .map(Claim::ofJson)
-                .orElse(Claim.NONE);
+        Requirements requirements = Requirements.ofHeader(node);
         return new HistoryHeader(
                 StrictJson.field(node, "run", String.class).orElse(""),
                 StrictJson.field(node, "seed", Long.class).orElse(0L),
                 StrictJson.field(node, "target", String.class).orElse(""),
                 contract,
-                claim,
+                requirements,
                 topics(node),
                 expectations(node),
                 StrictJson.field(node, "started", String.class).map(HistoryHeader::started),

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param client the client library that performed the workload's operations
  * @param builtInClient whether that is Sunder's own client, and not a client under test
  * @param defects the ids of the defects that were planted in the brokers
- * @param claims the {@linkplain Claim#words words} of the scenario's claim
+ * @param requirements the {@linkplain Requirements#words words} of the scenario's requirements
  * @param settings the settings that differ from Kafka's defaults
  * @param simulated whether the programs ran in the simulator, and not on real nodes
  * @param warnings the ways in which the run may differ from its scenario, such as a setting that is not in effect
@@ -28,7 +28,7 @@ public record Provenance(
         Software client,
         boolean builtInClient,
         List<String> defects,
-        List<String> claims,
+        List<String> requirements,
         List<ChangedSetting> settings,
         boolean simulated,
         List<String> warnings) {
@@ -37,7 +37,7 @@ public record Provenance(
     public Provenance {
         upgrades = List.copyOf(upgrades);
         defects = List.copyOf(defects);
-        claims = List.copyOf(claims);
+        requirements = List.copyOf(requirements);
         settings = List.copyOf(settings);
         warnings = List.copyOf(warnings);
     }
@@ -78,10 +78,20 @@ public record Provenance(
     /** Returns a copy with another broker. */
     public Provenance withBroker(Software other) {
         return new Provenance(
-                sunder, about, other, upgrades, client, builtInClient, defects, claims, settings, simulated, warnings);
+                sunder,
+                about,
+                other,
+                upgrades,
+                client,
+                builtInClient,
+                defects,
+                requirements,
+                settings,
+                simulated,
+                warnings);
     }
 
-    /** Returns one line with the programs and their versions, the planted defects and the claims. */
+    /** Returns one line with the programs and their versions, the planted defects and the requirements. */
     public String describe() {
         return String.join("; ", parts());
     }
@@ -96,8 +106,8 @@ public record Provenance(
             parts.add((defects.size() == 1 ? "planted defect " : "planted defects ") + String.join(", ", defects));
         }
         parts.add("client " + client.describe());
-        if (!claims.isEmpty()) {
-            parts.add("claims " + String.join(", ", claims));
+        if (!requirements.isEmpty()) {
+            parts.add("requires " + String.join(", ", requirements));
         }
         if (simulated) {
             parts.add("runtime " + SIMULATION);

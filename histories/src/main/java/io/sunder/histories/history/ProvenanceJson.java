@@ -16,7 +16,7 @@ public final class ProvenanceJson {
 
     /**
      * Adds the field to an object: {@code "tested":{"sunder":"0.1.0","broker":{"name":"kafka","version":"4.4.0"},
-     * "client":{"name":"kafka-clients","version":"4.4.0","built-in":true},"defects":[],"claims":{},
+     * "client":{"name":"kafka-clients","version":"4.4.0","built-in":true},"defects":[],"require":["contract"],
      * "settings":{"broker":{"replica.lag.time.max.ms":{"value":"1000","default":"30000"}}}}}.
      */
     public static void put(ObjectNode owner, Provenance provenance) {
@@ -34,10 +34,9 @@ public final class ProvenanceJson {
         put(node.putObject("client"), provenance.client()).put("built-in", provenance.builtInClient());
         provenance.defects().forEach(node.putArray("defects")::add);
         provenance.warnings().forEach(text -> node.withArrayProperty("warnings").add(text));
-        ObjectNode claims = node.putObject("claims");
-        provenance.claims().stream()
-                .map(word -> word.split("=", 2))
-                .forEach(parts -> claims.put(parts[0], parts.length == 1 ? "" : parts[1]));
+        provenance
+                .requirements()
+                .forEach(word -> node.withArrayProperty("require").add(word));
         ObjectNode settings = node.putObject("settings");
         for (ChangedSetting setting : provenance.settings()) {
             ObjectNode entry = settings.withObjectProperty(setting.scope()).putObject(setting.name());
@@ -62,11 +61,6 @@ public final class ProvenanceJson {
         if (node.isEmpty()) {
             return Optional.empty();
         }
-        List<String> claims = new ArrayList<>();
-        StrictJson.object(node, "claims").forEachEntry((name, value) -> {
-            String text = StrictJson.read(value, name, String.class);
-            claims.add(text.isEmpty() ? name : name + "=" + text);
-        });
         return Optional.of(new Provenance(
                 text(node, "sunder").orElse(""),
                 text(node, "about").orElse(""),
@@ -75,7 +69,7 @@ public final class ProvenanceJson {
                 software(StrictJson.object(node, "client")),
                 StrictJson.field(node.path("client"), "built-in", Boolean.class).orElse(true),
                 StrictJson.list(node, "defects", String.class),
-                claims,
+                StrictJson.list(node, "require", String.class),
                 settings(StrictJson.object(node, "settings")),
                 text(node, "runtime").equals(Optional.of(Provenance.SIMULATION)),
                 StrictJson.list(node, "warnings", String.class)));

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *     are very many
  * @param examples the first anomalies, up to the requested limit ({@link #DEFAULT_EXAMPLES} by default)
  * @param extents all anomalies, grouped by partition and cause; empty for notes
+ * @param onlyRequired the part of {@code byPartition} that the contract allows, and that only the requirements forbid
  */
 public record Findings(
         AnomalyKind kind,
@@ -38,14 +39,16 @@ public record Findings(
         Map<String, Long> context,
         long contextSampleSize,
         List<AnomalyExample> examples,
-        List<Extent> extents) {
+        List<Extent> extents,
+        Map<String, Long> onlyRequired) {
     /**
      * Broken invariants come first, by time, since the others may follow from them. Then by kind, most severe first.
      */
     private static final Comparator<Findings> REPORT_ORDER = Comparator.comparingLong(Findings::firstFaultyStep)
             .thenComparing(Findings::kind)
             .thenComparing(Findings::anomalyClass, Comparator.reverseOrder())
-            .thenComparing(Findings::role);
+            .thenComparing(Findings::role)
+            .thenComparing(Findings::classByContract, Comparator.reverseOrder());
 
     /** What an anomaly means for the guarantee of its kind. */
     public enum Role {
@@ -82,7 +85,7 @@ public record Findings(
      *     the last event before its faulty step
      * @param explanation a one-sentence description of the anomaly
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; empty for a
-     *     violation, unless only a claim forbids it
+     *     violation, unless only the requirements forbid it
      * @param context a description of each fault and election that occurred near the anomaly
      * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
@@ -145,9 +148,29 @@ public record Findings(
         context = Collections.unmodifiableMap(new TreeMap<>(context));
         examples = List.copyOf(examples);
         extents = List.copyOf(extents);
+        onlyRequired = Collections.unmodifiableMap(new TreeMap<>(onlyRequired));
         if (examples.size() > count) {
             throw new IllegalArgumentException(examples.size() + " examples of " + count + " findings");
         }
+    }
+
+    /** Creates findings whose class is that of the contract. */
+    public Findings(
+            AnomalyKind kind,
+            AnomalyClass anomalyClass,
+            Role role,
+            long count,
+            Map<String, Long> byPartition,
+            Map<String, Long> context,
+            long contextSampleSize,
+            List<AnomalyExample> examples,
+            List<Extent> extents) {
+        this(kind, anomalyClass, role, count, byPartition, context, contextSampleSize, examples, extents, Map.of());
+    }
+
+    /** Returns the class that the most severe of these anomalies has if only the contract is required. */
+    public AnomalyClass classByContract() {
+        return !onlyRequired.isEmpty() && onlyRequired.equals(byPartition) ? AnomalyClass.ALLOWED : anomalyClass;
     }
 
     /**
@@ -163,21 +186,33 @@ public record Findings(
         return examples.stream().map(example -> new Finding(kind, anomalyClass, role, example));
     }
 
-    /** Returns the same anomalies, classified otherwise. */
-    public Findings as(AnomalyKind newKind, AnomalyClass newClass, Role newRole) {
+    /** Returns the same anomalies, which the contract allows, as violations of the requirements. */
+    public Findings asOnlyRequired(AnomalyKind newKind) {
         return new Findings(
-                newKind, newClass, newRole, count, byPartition, context, contextSampleSize, examples, extents);
+                newKind,
+                AnomalyClass.VIOLATION,
+                role,
+                count,
+                byPartition,
+                context,
+                contextSampleSize,
+                examples,
+                extents,
+                byPartition);
     }
 
     /** Returns a copy with at most {@code maxExamples} examples. */
     public Findings limited(int maxExamples) {
         List<AnomalyExample> first = examples.subList(0, Math.min(maxExamples, examples.size()));
-        return new Findings(kind, anomalyClass, role, count, byPartition, context, contextSampleSize, first, extents);
+        return new Findings(
+                kind, anomalyClass, role, count, byPartition, context, contextSampleSize, first, extents, onlyRequired);
     }
 
-    /** Returns one entry for each kind, class and role, in report order. Examples and extents keep their order. */
+    /**
+     * Returns one entry for each kind, class, role and class by contract, in report order. Examples and extents keep their order.
+     */
     public static List<Findings> merge(List<Findings> all) {
-        return merge(all, found -> List.of(found.kind, found.anomalyClass, found.role));
+        return merge(all, found -> List.of(found.kind, found.anomalyClass, found.role, found.classByContract()));
     }
 
     /** Returns one entry for each kind and class, with the first of its roles. The argument is in report order. */
@@ -196,7 +231,8 @@ public record Findings(
                         sum(same, Findings::context),
                         same.stream().mapToLong(Findings::contextSampleSize).sum(),
                         same.stream().flatMap(found -> found.examples.stream()).toList(),
-                        same.stream().flatMap(found -> found.extents.stream()).toList()))
+                        same.stream().flatMap(found -> found.extents.stream()).toList(),
+                        sum(same, Findings::onlyRequired)))
                 .sorted(REPORT_ORDER)
                 .toList();
     }

@@ -21,7 +21,7 @@ public record GuaranteeResult(Guarantee guarantee, Status status, String summary
         ALLOWED,
         /** The evidence neither shows a violation nor rules one out. The verdict is not valid. */
         UNDECIDED,
-        /** The guarantee was broken although the contract or a claim forbids that. The verdict is invalid. */
+        /** The guarantee was broken although the contract or the requirements forbid that. The verdict is invalid. */
         VIOLATED;
 
         /** Returns the name used in files, for example {@code not-checked}. */

@@ -30,7 +30,7 @@ public final class GuaranteeText {
         long lost = breaches.get(0).anomalyClass() == AnomalyClass.VIOLATION ? records.forbidden() : records.lost();
         if (breaches.get(0).kind().guarantee() == Guarantee.DURABILITY && lost > 0) {
             long others = records.lost() - lost;
-            return counted(lost, "record") + " lost: " + place(breaches)
+            return counted(lost, "record") + " lost: " + place(breaches) + (others == 0 ? read(records) : "")
                     + (others == 0 ? "" : "; the loss of " + counted(others, "other") + " is allowed or undecided");
         }
         int more = breaches.size() - MAX_KINDS;
@@ -99,8 +99,8 @@ public final class GuaranteeText {
     }
 
     /**
-     * Returns the first line of a result. It begins with the lost records, unless another guarantee is violated and
-     * durability is not.
+     * Returns the first line of a result, which begins with the reason for the outcome. That of an invalid one says
+     * nothing else.
      *
      * @param breaches the findings that break a guarantee, in report order
      * @param application the application under test, whose user asks about results first
@@ -113,33 +113,37 @@ public final class GuaranteeText {
             List<Findings> breaches,
             Optional<ApplicationSummary> application,
             List<String> limits) {
-        List<String> clauses = new ArrayList<>();
-        results.stream()
-                .filter(result -> result.status() == Status.VIOLATED)
-                .findFirst()
-                .filter(result -> result.guarantee() != Guarantee.DURABILITY || records.forbidden() == 0)
-                .ifPresent(result -> clauses.add(result.summary()));
         GuaranteeResult durability = resultOf(Guarantee.DURABILITY, results);
         List<Findings> losses = allowed(breaches, durability);
         List<Findings> duplicates = allowed(breaches, resultOf(Guarantee.NO_DUPLICATES, results));
-        if (records.lost() > 0) {
-            clauses.add(loss(records, allowedBy(permissions(losses))));
-        } else if (!losses.isEmpty()) {
-            clauses.add(describe(losses.get(0)) + allowedBy(permissions(losses)));
+        List<String> all =
+                permissions(Stream.concat(losses.stream(), duplicates.stream()).toList());
+        Optional<GuaranteeResult> violated = results.stream()
+                .filter(result -> result.status() == Status.VIOLATED)
+                .findFirst();
+        if (violated.isPresent()) {
+            return new Guarantees(
+                    records.forbidden() > 0 ? loss(records) : violated.get().summary(), all, records, results);
+        }
+        List<String> clauses = new ArrayList<>();
+        if (outcome == Outcome.UNKNOWN) {
+            clauses.add("the evidence is insufficient");
+        }
+        if (!losses.isEmpty()) {
+            clauses.add("a loss is allowed (" + abbreviated(permissions(losses)) + "): "
+                    + (records.lost() > 0 ? loss(records) : describe(losses.get(0))));
+        } else if (records.lost() > 0) {
+            clauses.add(loss(records));
         }
         if (!duplicates.isEmpty()) {
             clauses.add(summary(duplicates, records) + allowedBy(permissions(duplicates)));
         }
         application.filter(any -> outcome == Outcome.VALID).ifPresent(tested -> clauses.add(tested.headline()));
         remainder(records, durability).ifPresent(clauses::add);
-        if (outcome == Outcome.UNKNOWN) {
-            clauses.add(records.lost() > 0 ? clauses.size() : 0, "the evidence is insufficient");
-        } else if (clauses.isEmpty()) {
+        if (clauses.isEmpty()) {
             clauses.add("no guarantee was violated");
         }
         clauses.addAll(limits);
-        List<String> all =
-                permissions(Stream.concat(losses.stream(), duplicates.stream()).toList());
         return new Guarantees(String.join("; ", clauses), all, records, results);
     }
 
@@ -151,16 +155,17 @@ public final class GuaranteeText {
                 .toList();
     }
 
-    private static String loss(RecordCounts records, String permission) {
-        long read = records.lostAfterRead();
-        String which =
-                read < records.lost() ? String.format(Locale.ROOT, "%,d of them", read) : read == 1 ? "it" : "all";
+    private static String loss(RecordCounts records) {
         return part(records.lost(), records)
                 + (records.lost() == 1 ? " was lost" : " were lost")
                 + (records.forbidden() > 0 && records.forbidden() < records.lost()
-                        ? String.format(Locale.ROOT, " (%,d in violation of the settings)", records.forbidden())
-                        : permission)
-                + (read == 0 ? "" : "; " + which + " had been read");
+                        ? String.format(Locale.ROOT, " (%,d in violation of a guarantee)", records.forbidden())
+                        : "");
+    }
+
+    private static String read(RecordCounts records) {
+        long read = records.lostAfterRead();
+        return read == 0 ? "" : String.format(Locale.ROOT, "; %,d had been read", read);
     }
 
     private static Optional<String> remainder(RecordCounts records, GuaranteeResult durability) {
@@ -180,7 +185,7 @@ public final class GuaranteeText {
     }
 
     /** A clause begins with the setting or the fault that permits its finding, and continues after a colon. */
-    private static List<String> permissions(List<Findings> allowed) {
+    static List<String> permissions(List<Findings> allowed) {
         return allowed.stream()
                 .flatMap(found -> found.examples().stream())
                 .flatMap(example -> example.clause().stream())
@@ -191,12 +196,12 @@ public final class GuaranteeText {
 
     /** Returns a text such as {@code " (allowed: acks=1)"}, or an empty one if there is no permission. */
     public static String allowedBy(List<String> permissions) {
-        return permissions.isEmpty()
-                ? ""
-                : permissions.stream()
-                        .limit(MAX_KINDS)
-                        .collect(Collectors.joining(
-                                "; ", " (allowed: ", permissions.size() > MAX_KINDS ? "; ...)" : ")"));
+        return permissions.isEmpty() ? "" : " (allowed: " + abbreviated(permissions) + ")";
+    }
+
+    private static String abbreviated(List<String> permissions) {
+        return permissions.stream().limit(MAX_KINDS).collect(Collectors.joining("; "))
+                + (permissions.size() > MAX_KINDS ? "; ..." : "");
     }
 
     private static GuaranteeResult resultOf(Guarantee guarantee, List<GuaranteeResult> results) {

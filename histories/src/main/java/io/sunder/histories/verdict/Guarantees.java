@@ -9,8 +9,7 @@ import java.util.List;
  * The answer of a run: what happened, and the status of each guarantee. The terminal, {@code verdict.json}, the HTML
  * report, JUnit and the summaries of campaigns all show this table.
  *
- * @param headline the first line, such as {@code 465 of 2,284 acknowledged records were lost; 462 of them had been
- *     read}
+ * @param headline the first line, such as {@code 465 of 2,284 acknowledged records were lost}
  * @param allowedBy the settings and faults that permit the loss or the duplicates in the headline, such as
  *     {@code acks=1}
  * @param results one for each guarantee, in their order; none if there is no verdict

@@ -13,11 +13,6 @@ public record RecordCounts(long acknowledged, long lost, long forbidden, long lo
     /** The counts of no records. */
     public static final RecordCounts NONE = new RecordCounts(0, 0, 0, 0, 0);
 
-    /** Returns the counts under a claim of durability. */
-    public RecordCounts withAllLossesForbidden() {
-        return new RecordCounts(acknowledged, lost, lost, lostAfterRead, undecided);
-    }
-
     /** Returns the counts of both sets of records. */
     public RecordCounts plus(RecordCounts other) {
         return new RecordCounts(

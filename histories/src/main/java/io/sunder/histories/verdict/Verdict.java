@@ -1,10 +1,10 @@
 package io.sunder.histories.verdict;
 
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * @param events the number of events in the history
  * @param operations completion counts by operation name ({@code send}, {@code poll} and so on)
  * @param contract the guarantees of the effective configuration; the strictest contract if the history has no header
- * @param claim what was demanded beyond {@code contract}
- * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; a claim applies to
+ * @param requirements what was demanded beyond {@code contract}
+ * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; assumed settings apply to
  *     them too
  * @param findings the anomalies by kind and class, in report order; every entry has a positive count
  * @param breaches those that break a guarantee, and the consequences that {@code findings} leaves out, in report order
@@ -54,7 +54,7 @@ public record Verdict(
         long events,
         Map<String, CompletionCounts> operations,
         Contract contract,
-        Claim claim,
+        Requirements requirements,
         Map<String, Contract> topicContracts,
         List<Findings> findings,
         List<Findings> breaches,
@@ -313,6 +313,14 @@ public record Verdict(
                         .map(AnomalyExample::explanation)
                         .filter(text -> !guarantees.headline().contains(text))
                         .toList();
+    }
+
+    /**
+     * Says whether the settings allow a violation, and which, or whether a lost record or a read that went back breaks the
+     * broker's promise. One sentence without a final period; empty if there is no such violation.
+     */
+    public Optional<String> responsibility() {
+        return Responsibility.of(this);
     }
 
     /** Returns the number of anomalies of a kind, in all classes. */

@@ -53,6 +53,7 @@ public final class VerdictJson {
         node.put("verdict", verdict.outcome().json());
         GuaranteesJson.write(verdict.guarantees(), node);
         verdict.reasons().forEach(node.putArray("reasons")::add);
+        verdict.responsibility().ifPresent(text -> node.put("responsibility", text));
         verdict.clients().ifPresent(coverage -> clients(node.putObject("your-clients"), coverage));
         verdict.application().ifPresent(application -> application(node.putObject("application"), application));
         verdict.riskySettings()
@@ -63,13 +64,8 @@ public final class VerdictJson {
         ObjectNode operations = node.putObject("operations");
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
         node.set("contract", ContractJson.write(verdict.contract()));
-        if (!verdict.claim().isEmpty()) {
-            ObjectNode claim = ContractJson.write(verdict.claim().applyTo(verdict.contract()));
-            verdict.claim()
-                    .guarantees()
-                    .forEach(guarantee -> claim.withArrayProperty("guarantees").add(guarantee.json()));
-            node.set("claim", claim);
-        }
+        verdict.requirements().writeTo(node);
+
         verdict.topicContracts()
                 .forEach((topic, contract) -> node.withObjectProperty("topic-contracts")
                         .set(
@@ -179,6 +175,9 @@ public final class VerdictJson {
 
     private static void putFindings(ObjectNode node, Findings findings, Verdict verdict) {
         node.put("count", findings.count());
+        if (!findings.onlyRequired().isEmpty()) {
+            numbers(node.putObject("only-required"), findings.onlyRequired());
+        }
         numbers(node.putObject(findings.kind().concernsNode() ? "by-node" : "by-key"), findings.byPartition());
         if (!findings.context().isEmpty()) {
             numbers(node.putObject("around"), findings.context());

@@ -84,9 +84,9 @@ public final class VerdictText {
         VerdictText rendering = new VerdictText(colours, examples);
         rendering.line("History: " + verdict.history() + " (" + grouped(verdict.events()) + " events)");
         rendering.operations(verdict);
-        if (!verdict.claim().isEmpty()) {
-            rendering.line("  checked against the claim "
-                    + String.join(", ", verdict.claim().words()) + "; the configuration gives "
+        if (!verdict.requirements().words().isEmpty()) {
+            rendering.line("  required: "
+                    + String.join(", ", verdict.requirements().words()) + "; the configuration gives "
                     + guarantees(verdict.contract()));
         }
         rendering.topicContracts(verdict);
@@ -215,8 +215,7 @@ public final class VerdictText {
         String events = example.events().stream().map(String::valueOf).collect(Collectors.joining(", "));
         line("    - " + example.explanation() + " [events " + events + "]");
         example.clause()
-                .ifPresent(
-                        clause -> line("      " + (violation ? "allowed without the claim: " : "allowed: ") + clause));
+                .ifPresent(clause -> line("      " + (violation ? "the contract allows it: " : "allowed: ") + clause));
         if (!example.context().isEmpty() && printedContexts.add(example.context())) {
             appendEscaped(paint(FAINT, "      context: " + String.join("; ", example.context())));
         }

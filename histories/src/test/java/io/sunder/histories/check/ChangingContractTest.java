@@ -38,7 +38,7 @@ class ChangingContractTest extends HistoryCases {
         expect(LONE_ACK, loneAck("", "", LOWERED));
         expect("valid", loneAck("", "", "contract: a not-before=2 min-insync-replicas=1"));
         expect(LONE_ACK, loneAck("", "contract: b min-insync-replicas=1", ""));
-        expect(LONE_ACK, loneAck("claim.min-insync-replicas=2", LOWERED, ""));
+        expect(LONE_ACK, loneAck("assume.min-insync-replicas=2", LOWERED, ""));
     }
 
     @Test

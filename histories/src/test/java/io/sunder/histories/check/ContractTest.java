@@ -33,7 +33,7 @@ class ContractTest extends LossCases {
                 loss("acks=1 without an election", "acks=1", "", LOST),
                 loss("acks=1, the same leader is re-elected", "acks=1", NO_LEADER, LOST),
                 loss("acks=1, a broker reports stale metadata", "acks=1", STALE, LOST),
-                loss("acks=1, but acks=all is claimed", "acks=1 claim.acks=all", CLEAN, LOST),
+                loss("acks=1, but acks=all is assumed", "acks=1 assume.acks=all", CLEAN, LOST),
                 loss("acks=0 allows any loss", "acks=0", "", LEGAL),
                 loss("an unclean election that is allowed", "unclean-leader-election=true", UNCLEAN, LEGAL),
                 loss(
@@ -44,8 +44,8 @@ class ContractTest extends LossCases {
                 loss("unclean elections are enabled, but none was observed", "unclean-leader-election=true", "", LOST),
                 loss("an unclean election that is not allowed", "acks=all", UNCLEAN, LOST),
                 loss(
-                        "unclean elections are enabled, but the claim forbids them",
-                        "unclean-leader-election=true claim.unclean-leader-election=false",
+                        "unclean elections are enabled, but the assumed setting forbids them",
+                        "unclean-leader-election=true assume.unclean-leader-election=false",
                         UNCLEAN,
                         LOST),
                 loss("a fault requested the unclean election", "acks=all", REQUEST_UNCLEAN_ELECTION + UNCLEAN, LEGAL),
@@ -65,8 +65,8 @@ class ContractTest extends LossCases {
                         UNCLEAN + "\n" + REQUEST_UNCLEAN_ELECTION + "observer: a 1 epoch=5 isr=1",
                         LOST),
                 loss(
-                        "an unclean election was requested, but the claim forbids it",
-                        "acks=all claim.unclean-leader-election=false",
+                        "an unclean election was requested, but the assumed setting forbids it",
+                        "acks=all assume.unclean-leader-election=false",
                         REQUEST_UNCLEAN_ELECTION + UNCLEAN,
                         LOST),
                 loss("acks=1 with an unclean election", "acks=1 unclean-leader-election=true", UNCLEAN, LEGAL),

@@ -122,52 +122,53 @@ class EffectiveSettingsTest {
     }
 
     @Test
-    void aProducerWithoutIdempotenceMayDuplicateUnlessItIsClaimed() throws Exception {
+    void aProducerWithoutIdempotenceMayDuplicateUnlessItIsAssumed() throws Exception {
         duplicate("send", ",'idempotence':false");
 
         assertEquals("valid duplicate/allowed*1", check("'contract':{'idempotence':true}"));
         assertEquals(
                 "invalid duplicate/violation*1",
-                check("'contract':{'idempotence':false},'claim':{'idempotence':true}"));
+                check("'contract':{'idempotence':false},'assume':{'idempotence':true}"));
     }
 
     @Test
-    void claimedIdempotenceAppliesEvenIfTheContractHasIt() throws Exception {
+    void assumedIdempotenceAppliesEvenIfTheContractHasIt() throws Exception {
         duplicate("send", ",'idempotence':false");
 
         assertEquals(
-                "invalid duplicate/violation*1", check("'contract':{'idempotence':true},'claim':{'idempotence':true}"));
+                "invalid duplicate/violation*1",
+                check("'contract':{'idempotence':true},'assume':{'idempotence':true}"));
     }
 
     @Test
-    void claimedAcksApplyEvenIfTheContractHasThem() throws Exception {
+    void assumedAcksApplyEvenIfTheContractHasThem() throws Exception {
         sends(0, 1);
         event("1", "invoke", "send", "[['send','a-0',7]],'acks':'0'");
         event("1", "ok", "send", "[['send','a-0',[null,7]]]");
         finalRead(0, 1);
 
         assertEquals("valid legal-loss/allowed*1", check("'contract':{'acks':'all'}"));
-        assertEquals("invalid lost-write/violation*1", check("'contract':{'acks':'all'},'claim':{'acks':'all'}"));
+        assertEquals("invalid lost-write/violation*1", check("'contract':{'acks':'all'},'assume':{'acks':'all'}"));
     }
 
     @Test
-    void aWeakerClaimDoesNotExcuseTheLossOfASend() throws Exception {
+    void aWeakerAssumptionDoesNotExcuseTheLossOfASend() throws Exception {
         sends(0, 1);
         event("1", "invoke", "send", "[['send','a-0',7]],'acks':'all'");
         event("1", "ok", "send", "[['send','a-0',[null,7]]]");
         finalRead(0, 1);
 
-        assertEquals(LOST, check("'contract':{'acks':'0'},'claim':{'acks':'0'}"));
-        assertEquals(LOST, check("'contract':{'acks':'all'},'claim':{'acks':'0'}"));
+        assertEquals(LOST, check("'contract':{'acks':'0'},'assume':{'acks':'0'}"));
+        assertEquals(LOST, check("'contract':{'acks':'all'},'assume':{'acks':'0'}"));
     }
 
     @Test
-    void aWeakerClaimDoesNotExcuseTheDuplicateOfASend() throws Exception {
+    void aWeakerAssumptionDoesNotExcuseTheDuplicateOfASend() throws Exception {
         duplicate("send", ",'idempotence':true");
 
         assertEquals(
                 "invalid duplicate/violation*1",
-                check("'contract':{'idempotence':false},'claim':{'idempotence':false}"));
+                check("'contract':{'idempotence':false},'assume':{'idempotence':false}"));
     }
 
     @Test

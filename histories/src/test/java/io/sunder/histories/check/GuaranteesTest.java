@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.FindingChoice;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -21,12 +21,13 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The first line of a result, the status of each guarantee, and claims. */
+/** The first line of a result, the status of each guarantee, and written requirements. */
 class GuaranteesTest {
     private static final String UNCLEAN = "header unclean-leader-election=true min-insync-replicas=1\n";
 
@@ -57,12 +58,20 @@ class GuaranteesTest {
     @TempDir
     private Path directory;
 
-    private Verdict check(String history, String... claim) {
-        return HistoryCheck.check(source(history, claim));
+    /** Checks the contract and the written guarantees. {@link DefaultRequirementsTest} is about the default. */
+    private Verdict check(String history, String... written) {
+        return HistoryCheck.check(source(history, written));
     }
 
-    private HistorySource source(String history, String... claim) {
-        return HistorySource.of(HistoryText.write(directory, history)).claiming(Claim.parse(List.of(claim)));
+    private HistorySource source(String history, String... written) {
+        return HistorySource.of(HistoryText.write(directory, history))
+                .requiring(Requirements.CONTRACT)
+                .requiring(Requirements.parse(List.of(written)));
+    }
+
+    private Outcome assuming(String history, String setting, String value) {
+        return HistoryCheck.check(source(history).requiring(Requirements.assuming(Map.of(setting, value))))
+                .outcome();
     }
 
     private static Status status(Verdict verdict, Guarantee guarantee) {
@@ -74,9 +83,9 @@ class GuaranteesTest {
         Verdict verdict = check("header\n" + TRUNCATION);
 
         assertThat(verdict.guarantees().records()).isEqualTo(new RecordCounts(4, 2, 2, 1, 0));
-        assertThat(verdict.guarantees().headline())
-                .isEqualTo("2 of 4 acknowledged records were lost; 1 of them had been read");
-        assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary()).isEqualTo("2 records lost: a, offsets 1-2");
+        assertThat(verdict.guarantees().headline()).isEqualTo("2 of 4 acknowledged records were lost");
+        assertThat(verdict.guarantees().of(Guarantee.DURABILITY).summary())
+                .isEqualTo("2 records lost: a, offsets 1-2; 1 had been read");
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.VIOLATED);
         assertThat(status(verdict, Guarantee.NO_DUPLICATES)).isEqualTo(Status.HELD);
     }
@@ -94,7 +103,7 @@ class GuaranteesTest {
                         .guarantees()
                         .of(Guarantee.DURABILITY)
                         .summary())
-                .isEqualTo("2 records lost: a, offsets 1-2");
+                .isEqualTo("2 records lost: a, offsets 1-2; 1 had been read");
     }
 
     @Test
@@ -109,7 +118,7 @@ class GuaranteesTest {
     }
 
     @Test
-    void aClaimNeedsComparisonsInEveryTopicAndAfterAFault() {
+    void aWrittenGuaranteeNeedsComparisonsInEveryTopicAndAfterAFault() {
         String before = "1: send a 10 @ 0\n2: read a 0=10\n1: send a 11 @ 1\n2: read a 1=11\n";
         String fault = "nemesis: kill f1 begin 2\nnemesis: kill f1 witness gone\nnemesis: kill f1 end 2\n";
 
@@ -137,7 +146,7 @@ class GuaranteesTest {
     }
 
     @Test
-    void aClaimWithoutAComparisonNamesWhatIsMissing() {
+    void aWrittenGuaranteeWithoutAComparisonNamesWhatIsMissing() {
         String history =
                 "header\n1: send a 9\n1: fail\n1: send a 10 @ 0\n3: end a=1\n3: assign-beginning a\n3: read a 0=10";
 
@@ -205,7 +214,8 @@ class GuaranteesTest {
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
         assertThat(verdict.guarantees().headline())
-                .startsWith("2 of 4 acknowledged records were lost (allowed: unclean.leader.election.enable=true)");
+                .startsWith(
+                        "a loss is allowed (unclean.leader.election.enable=true): 2 of 4 acknowledged records were lost");
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.ALLOWED);
         assertThat(status(verdict, Guarantee.MONOTONIC_READS)).isEqualTo(Status.ALLOWED);
         assertThat(explain(UNCLEAN + TRUNCATION, Optional.empty())).contains("is now missing");
@@ -213,7 +223,7 @@ class GuaranteesTest {
 
     private String explain(String history, Optional<AnomalySelector> selector) {
         Query query = new Query.OfAnomaly(selector.map(one -> new FindingChoice.Named(one, 1)), Optional.empty());
-        return Explainer.explain(HistoryText.write(directory, history), query, 0)
+        return Explainer.explain(HistoryText.write(directory, history), Requirements.CONTRACT, query, 0)
                 .toText(true);
     }
 
@@ -227,7 +237,7 @@ class GuaranteesTest {
     }
 
     @Test
-    void aClaimForbidsOnlyWhatBreaksItsGuarantee() {
+    void aWrittenGuaranteeForbidsOnlyWhatBreaksIt() {
         Verdict durable = check(UNCLEAN + TRUNCATION, "durability");
         Verdict monotonic = check(UNCLEAN + TRUNCATION, "monotonic-reads");
 
@@ -243,19 +253,20 @@ class GuaranteesTest {
     }
 
     @Test
-    void aClaimOfASettingHasKafkasNameAndAffectsNothingElse() {
+    void anAssumedSettingHasKafkasNameAndAffectsNothingElse() {
         String requested = "header min-insync-replicas=1\nnemesis: elect f1 begin a effects unclean-election=a\n"
                 + TRUNCATION.replace("5: end a=1", "nemesis: elect f1 witness elected\nnemesis: elect f1 end a");
 
         assertThat(check(requested).outcome()).isEqualTo(Outcome.VALID);
-        assertThat(check(requested, "enable.idempotence=true").outcome()).isEqualTo(Outcome.VALID);
-        assertThat(check(requested, "unclean.leader.election.enable=false").outcome())
+        assertThat(assuming(requested, "enable.idempotence", "true")).isEqualTo(Outcome.VALID);
+        assertThat(assuming(requested, "unclean.leader.election.enable", "false"))
                 .isEqualTo(Outcome.INVALID);
-        assertThatThrownBy(() -> Claim.parse(List.of("durable"))).hasMessageContaining("durability, monotonic-reads");
+        assertThatThrownBy(() -> Requirements.parse(List.of("durable")))
+                .hasMessageContaining("durability, monotonic-reads");
     }
 
     @Test
-    void aDeletedRecordIsNotLostEvenUnderAClaim() {
+    void aDeletedRecordIsNotLostEvenIfDurabilityIsWritten() {
         Verdict verdict = check("header retention=limited\n" + INTACT + "3: read a 1=11", "durability");
 
         assertThat(verdict.count(AnomalyKind.VANISHED_READ)).isOne();
@@ -402,7 +413,7 @@ class GuaranteesTest {
     }
 
     @Test
-    void aGuaranteeWithoutEvidenceIsNotCheckedAndCannotBeClaimed() {
+    void aGuaranteeWithoutEvidenceIsNotCheckedAndCannotBeRequired() {
         String history = "header\n" + INTACT + "3: read a 0=10 1=11";
 
         assertThat(check(history).outcome()).isEqualTo(Outcome.VALID);

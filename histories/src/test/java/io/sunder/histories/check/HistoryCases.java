@@ -2,7 +2,9 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -11,6 +13,7 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,17 +31,39 @@ abstract class HistoryCases {
 
     /**
      * Checks a history both in one pass and with {@link MultiPassCheck}, which must support every cross-partition
-     * lookup.
+     * lookup. Returns the verdict by the contract, after comparing it with that by the default requirements.
      */
     Verdict verdict(String history) {
-        Path file = write(history);
-        Verdict verdict = HistoryCheck.check(file);
+        HistorySource source = HistorySource.of(write(history));
+        Verdict byDefault = HistoryCheck.check(source);
         assertEquals(
-                verdict,
-                assertDoesNotThrow(() -> MultiPassCheck.check(
-                        HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {})),
+                byDefault,
+                assertDoesNotThrow(
+                        () -> MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, line -> {})),
                 "in several passes");
+        Verdict verdict = HistoryCheck.check(source.requiring(Requirements.CONTRACT));
+        assertOnlyAddsViolations(verdict, byDefault);
         return verdict;
+    }
+
+    /** The default leaves no lost record valid, adds no doubt, and hides no violation of the contract. */
+    private static void assertOnlyAddsViolations(Verdict byContract, Verdict byDefault) {
+        assertTrue(
+                byDefault.outcome() != Outcome.VALID
+                        || byDefault.guarantees().records().lost() == 0,
+                byDefault::toPrettyJson);
+        assertTrue(byContract.unknown().containsAll(byDefault.unknown()), byDefault::toPrettyJson);
+        assertTrue(
+                byDefault.outcome() == byContract.outcome() || byDefault.outcome() == Outcome.INVALID,
+                byDefault::toPrettyJson);
+        assertEquals(kindsForbiddenByContract(byContract), kindsForbiddenByContract(byDefault));
+    }
+
+    private static Set<AnomalyKind> kindsForbiddenByContract(Verdict verdict) {
+        return verdict.findings().stream()
+                .filter(found -> found.classByContract() == AnomalyClass.VIOLATION)
+                .map(Findings::kind)
+                .collect(Collectors.toSet());
     }
 
     /** Asserts the verdict, given as the outcome followed by findings in the form {@code kind/class*count}. */

@@ -57,7 +57,7 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
-    void rule07TheEffectiveConfigurationDecidesAndAClaimIsExplicit() {
+    void rule07TheEffectiveConfigurationDecidesAndAnAssumptionIsExplicit() {
         String twice = """
                 header %s
                 1: send a 10 @ 1
@@ -66,7 +66,7 @@ class RulesOnSendsTest extends RuleTest {
                 4: read a 0=10 1=10
                 """;
         expect("valid duplicate/allowed*1", twice.formatted("idempotence=false"));
-        expect("invalid duplicate/violation*1", twice.formatted("idempotence=false claim.idempotence=true"));
+        expect("invalid duplicate/violation*1", twice.formatted("idempotence=false assume.idempotence=true"));
     }
 
     @Test

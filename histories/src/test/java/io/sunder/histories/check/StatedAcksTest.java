@@ -31,7 +31,7 @@ class StatedAcksTest {
     @TempDir
     Path directory;
 
-    private Optional<Contract> claim = Optional.empty();
+    private Optional<Contract> assumed = Optional.empty();
 
     @Test
     void anAcksAllLossIsAViolationUnderAnAcksOneContract() {
@@ -51,8 +51,8 @@ class StatedAcksTest {
     }
 
     @Test
-    void aClaimOverridesTheAcksOfAllSends() {
-        claim = Optional.of(Contract.strictest());
+    void anAssumedContractOverridesTheAcksOfAllSends() {
+        assumed = Optional.of(Contract.strictest());
         assertEquals(Map.of("lost-write", "violation"), kinds(lossAfterChangeOfLeader(Acks.LEADER, Acks.LEADER)));
     }
 
@@ -64,7 +64,7 @@ class StatedAcksTest {
                 1,
                 "kafka:4.4.0",
                 Contract.strictest().withAcks(contract),
-                claim,
+                assumed,
                 List.of(new HeaderTopic("orders", 1, 3)),
                 Expectations.none());
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet)) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UsedSettingsTest extends HistoryCases {
     private static final String HEADER = """
-            {"format":"sunder-history/1","contract":{"acks":"1","min-insync-replicas":1},"claim":{"acks":"all"},\
+            {"format":"sunder-history/1","contract":{"acks":"1","min-insync-replicas":1},"assume":{"acks":"all"},\
             "topics":[{"name":"t","partitions":1,"replication-factor":3}],\
             "tested":{"broker":{"name":"kafka"},"warnings":["x is not in effect"]}}""";
 

@@ -28,7 +28,7 @@ class VerdictRenderingTest {
     @Test
     void jsonHasTheDocumentedFields() {
         Verdict verdict = verdict("""
-                header acks=1 claim.acks=all
+                header acks=1 assume.acks=all
                 1: send a 10 @ 0
                 nemesis: blackhole f1 begin 2>1
                 nemesis: blackhole f1 witness 81234 bytes swallowed
@@ -45,7 +45,7 @@ class VerdictRenderingTest {
         assertEquals("invalid", json.get("verdict").asString());
         assertEquals(3, json.at("/operations/send/ok").asInt());
         assertEquals("1", json.at("/contract/acks").asString());
-        assertEquals("all", json.at("/claim/acks").asString());
+        assertEquals("all", json.at("/assume/acks").asString());
         assertEquals("violation", json.at("/anomalies/lost-write/class").asString());
         assertEquals(1, json.at("/anomalies/lost-write/count").asInt());
         JsonNode example = json.at("/anomalies/lost-write/examples/0");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.histories.Histories;
 import io.sunder.histories.explain.Explainer.Query;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.trace.TraceBuilder;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceMessage;
@@ -87,7 +88,8 @@ class ExplainedMessagesTest {
 
     @Test
     void showsAllPartitionsAroundARequestedMessage() {
-        Explanation explanation = Explainer.explain(history, new Query.OfMessage(held.sequence(), Optional.empty()), 4);
+        Explanation explanation = Explainer.explain(
+                history, Requirements.DEFAULT, new Query.OfMessage(held.sequence(), Optional.empty()), 4);
 
         assertThat(explanation.toText(true)).contains("other-0 offset 77");
         assertThatThrownBy(() -> Explainer.explain(history, new Query.OfMessage(9999, Optional.empty())))

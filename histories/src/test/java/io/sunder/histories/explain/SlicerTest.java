@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.explain.Slicer.HistorySlice;
 import io.sunder.histories.explain.Slicer.SliceException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.notation.SimulatedLog;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -91,7 +92,8 @@ class SlicerTest {
                 7: read a 0=20 1=21 2=22 3=23
                 """);
 
-        HistorySlice slice = Slicer.cut(history, new FindingChoice.Named(AnomalyKind.NONMONOTONIC_POLL, 1), slice());
+        HistorySlice slice = Slicer.cut(
+                history, Requirements.DEFAULT, new FindingChoice.Named(AnomalyKind.NONMONOTONIC_POLL, 1), slice());
 
         assertEquals(
                 slice.finding().example().explanation(),
@@ -134,7 +136,7 @@ class SlicerTest {
         for (Findings findings : whole.findings()) {
             for (AnomalyExample example : findings.examples()) {
                 FindingChoice choice = new FindingChoice.Named(findings.kind(), number(whole, findings, example));
-                HistorySlice slice = Slicer.cut(file, choice, slice());
+                HistorySlice slice = Slicer.cut(file, Requirements.DEFAULT, choice, slice());
                 String about = context + findings.kind() + " " + example.explanation();
                 assertEquals(findings.kind(), slice.reproduced().kind(), about);
                 assertEquals(findings.anomalyClass(), slice.reproduced().anomalyClass(), about);
@@ -212,7 +214,8 @@ class SlicerTest {
 
     @Test
     void aLossAmongThousandsFitsOnAPage() throws IOException {
-        HistorySlice slice = Slicer.cut(largeWithALoss(), new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
+        HistorySlice slice = Slicer.cut(
+                largeWithALoss(), Requirements.DEFAULT, new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
 
         assertTrue(slice.verdict().events() < 30, slice.verdict()::toPrettyJson);
         assertEquals(1, slice.verdict().count(AnomalyKind.LOST_WRITE, AnomalyClass.VIOLATION));
@@ -226,10 +229,10 @@ class SlicerTest {
 
     @Test
     void canBeSlicedAgain() throws IOException {
-        Slicer.cut(largeWithALoss(), new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
+        Slicer.cut(largeWithALoss(), Requirements.DEFAULT, new FindingChoice.Named(AnomalyKind.LOST_WRITE, 1), slice());
         Path again = folder.resolve("again.jsonl.zst");
 
-        HistorySlice slice = Slicer.cut(slice(), new FindingChoice.Around(4739), again);
+        HistorySlice slice = Slicer.cut(slice(), Requirements.DEFAULT, new FindingChoice.Around(4739), again);
 
         assertEquals(2_345, slice.reproduced().example().offset().orElseThrow());
     }
@@ -238,12 +241,14 @@ class SlicerTest {
     void rejectsAMissingFindingAndListsTheExistingOnes() {
         Path file = largeWithALoss();
 
-        SliceException event =
-                assertThrows(SliceException.class, () -> Slicer.cut(file, new FindingChoice.Around(3), slice()));
+        SliceException event = assertThrows(
+                SliceException.class,
+                () -> Slicer.cut(file, Requirements.DEFAULT, new FindingChoice.Around(3), slice()));
         assertTrue(event.getMessage().contains("refers to event 3; it has 1 lost-write"), event.getMessage());
         SliceException second = assertThrows(
                 SliceException.class,
-                () -> Slicer.cut(file, new FindingChoice.Named(AnomalyKind.LOST_WRITE, 2), slice()));
+                () -> Slicer.cut(
+                        file, Requirements.DEFAULT, new FindingChoice.Named(AnomalyKind.LOST_WRITE, 2), slice()));
         assertTrue(second.getMessage().contains("has only 1 lost-write"), second.getMessage());
         assertTrue(second.noSuchFinding());
     }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * Converts a compact notation into a history file. A line is one event, or two if the operation completes immediately:
  *
  * <pre>
- * header acks=1 claim.acks=all min=10      first line only: contract, claim, expectations (sends=false: none recorded)
+ * header acks=1 assume.acks=all min=10     first line only: contract, assumed settings, expectations (sends=false: none recorded)
+ * header require=contract                  the requirements
  * 1: send a 10                             process 1 invokes a send of value 10 to partition a
  * 1: ok 5 | 1: ok ? | 1: fail | 1: info    it completes: offset 5, unknown offset, failed, unknown effect
  * 1: fail TimeoutException                 a send fails with an error; likewise for info
@@ -121,9 +122,10 @@ public final class HistoryText {
 
     private void header(String fields) {
         List<String> contract = new ArrayList<>();
-        List<String> claim = new ArrayList<>();
+        List<String> assume = new ArrayList<>();
         List<String> application = new ArrayList<>();
         String expect = "";
+        String require = "";
         for (String field : fields.isEmpty() ? new String[0] : fields.split(" +", -1)) {
             String[] parts = field.split("=", 2);
             if (parts[0].equals("min")) {
@@ -139,15 +141,17 @@ public final class HistoryText {
                 application.add("\"" + parts[0].substring("app.".length()) + "\":[\"" + parts[1] + "\"]");
             } else if (parts[0].startsWith("app.")) {
                 application.add(jsonField(parts[0].substring("app.".length()), parts[1]));
-            } else if (parts[0].startsWith("claim.")) {
-                claim.add(jsonField(parts[0].substring("claim.".length()), parts[1]));
+            } else if (parts[0].equals("require")) {
+                require = ",\"require\":[\"" + parts[1] + "\"]";
+            } else if (parts[0].startsWith("assume.")) {
+                assume.add(jsonField(parts[0].substring("assume.".length()), parts[1]));
             } else {
                 contract.add(jsonField(parts[0], parts[1]));
             }
         }
         lines.add("{\"format\":\"sunder-history/1\",\"run\":\"drawn\",\"seed\":1,\"target\":\"none\",\"contract\":{"
                 + String.join(",", contract) + "}"
-                + (claim.isEmpty() ? "" : ",\"claim\":{" + String.join(",", claim) + "}")
+                + require + (assume.isEmpty() ? "" : ",\"assume\":{" + String.join(",", assume) + "}")
                 + (application.isEmpty() ? "" : ",\"application\":{" + String.join(",", application) + "}") + expect
                 + "}");
     }

@@ -3,8 +3,8 @@ package io.sunder.histories.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Requirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class TopicContractsTest {
             0,
             Map.of(),
             Contract.strictest(),
-            Claim.NONE,
+            Requirements.DEFAULT,
             Map.of("audit", AUDIT),
             List.of(),
             List.of(),

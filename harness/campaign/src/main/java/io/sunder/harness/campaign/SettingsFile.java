@@ -63,7 +63,7 @@ final class SettingsFile {
                         + SecretSettings.maskedText(scenario.workload().get(Workload.CLIENT))
                                 .replaceAll("\\s+", " "));
         scenario.nemesis().ifPresent(nemesis -> parts.add(nemesis.toString()));
-        scenario.claim().words().forEach(word -> parts.add("claim " + word));
+        scenario.requirements().words().forEach(word -> parts.add("require " + word));
         return parts.add("scenario checksum " + Long.toHexString(checksum.getValue()))
                 .toString();
     }

@@ -8,7 +8,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.Requirements;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ class SettingsFileTest {
         assertNotEquals(
                 description,
                 onProcesses(scenario.withWorkload(scenario.workload().with(Workload.RATE, 1)), TEXT));
-        assertNotEquals(description, onProcesses(scenario.claiming(Claim.parse(List.of("durability"))), TEXT));
+        assertNotEquals(description, onProcesses(scenario.requiring(Requirements.parse(List.of("durability"))), TEXT));
         assertTrue(description.startsWith("kafka:4.4.0, ") && description.contains(", a=1, b=2, "), description);
     }
 

@@ -89,20 +89,20 @@ public final class Validation {
                         .toList());
     }
 
-    private static void requireClaimCheckable(Scenario scenario) {
-        for (Guarantee claimed : scenario.claim().guarantees()) {
-            if (scenario.instances() > 0 && NEED_RECORDED_CLIENTS.contains(claimed)) {
+    private static void requireGuaranteesCheckable(Scenario scenario) {
+        for (Guarantee required : scenario.requirements().guarantees()) {
+            if (scenario.instances() > 0 && NEED_RECORDED_CLIENTS.contains(required)) {
                 throw new ScenarioException(
                         scenario.name(),
-                        claimed.json() + " is claimed, but the reads, transactions and outages of an application are"
-                                + " not recorded; claim processing, no-duplicates or order, which its results show");
+                        required.json() + " is required, but the reads, transactions and outages of an application are"
+                                + " not recorded; require processing, no-duplicates or order, which its results show");
             }
         }
-        if (scenario.claim().has(Guarantee.AVAILABILITY)
+        if (scenario.requirements().has(Guarantee.AVAILABILITY)
                 && scenario.limits().maxUnavailable().isEmpty()) {
             throw new ScenarioException(
                     scenario.name(),
-                    "availability is claimed, but outages have no limit; add one, such as 'max-unavailable: 15s'");
+                    "availability is required, but outages have no limit; add one, such as 'max-unavailable: 15s'");
         }
     }
 
@@ -121,7 +121,7 @@ public final class Validation {
     }
 
     static void require(Scenario scenario, Capabilities cluster) {
-        requireClaimCheckable(scenario);
+        requireGuaranteesCheckable(scenario);
         requireLimitsCheckable(scenario);
         List<Mismatch> found = new ArrayList<>(ofCluster(scenario, cluster));
         found.addAll(new RunParts().validate(scenario, cluster));

@@ -16,8 +16,8 @@ import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
 import io.sunder.harness.io.yaml.SecretSettings;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Percentile;
+import io.sunder.histories.history.Requirements;
 import io.sunder.workloads.application.Input;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
@@ -41,7 +41,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param about a one-paragraph description
  * @param target the system under test, in the syntax of {@code --target}
  * @param seed the seed of all randomness in the run
- * @param claim what to check even though the configuration does not guarantee it
+ * @param requirements what must hold even though the configuration does not guarantee it
  * @param faults the schedule
  * @param nemesis the generator of additional random faults, if any
  * @param expected the result with which a run passes
@@ -55,7 +55,7 @@ public record Scenario(
         WorkloadSettings workload,
         Limits limits,
         long seed,
-        Claim claim,
+        Requirements requirements,
         List<FaultSpec> faults,
         Optional<NemesisSpec> nemesis,
         ExpectedVerdict expected) {
@@ -391,12 +391,34 @@ public record Scenario(
 
     public Scenario withTarget(String newTarget) {
         return new Scenario(
-                name, about, newTarget, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+                name,
+                about,
+                newTarget,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     public Scenario withCluster(ClusterSettings newCluster) {
         return new Scenario(
-                name, about, target, newCluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                newCluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with additional node properties. */
@@ -408,12 +430,34 @@ public record Scenario(
 
     public Scenario withWorkload(WorkloadSettings newWorkload) {
         return new Scenario(
-                name, about, target, cluster, topics, newWorkload, limits, seed, claim, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                newWorkload,
+                limits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     public Scenario withLimits(Limits newLimits) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, newLimits, seed, claim, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                newLimits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
@@ -426,21 +470,54 @@ public record Scenario(
 
     public Scenario withFaults(List<FaultSpec> newFaults) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, newFaults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                newFaults,
+                nemesis,
+                expected);
     }
 
     public Scenario withTopics(List<TopicSpec> newTopics) {
         return new Scenario(
-                name, about, target, cluster, newTopics, workload, limits, seed, claim, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                newTopics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     public Scenario withName(String newName) {
         return new Scenario(
-                newName, about, target, cluster, topics, workload, limits, seed, claim, faults, nemesis, expected);
+                newName,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
-    /** Returns a copy that also makes another claim. */
-    public Scenario claiming(Claim more) {
+    /** Returns a copy with further requirements. */
+    public Scenario requiring(Requirements more) {
         return new Scenario(
                 name,
                 about,
@@ -450,7 +527,7 @@ public record Scenario(
                 workload,
                 limits,
                 seed,
-                claim.and(more),
+                requirements.and(more),
                 faults,
                 nemesis,
                 expected);
@@ -458,14 +535,25 @@ public record Scenario(
 
     public Scenario withSeed(long newSeed) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, newSeed, claim, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                newSeed,
+                requirements,
+                faults,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with a random nemesis in addition to the schedule. */
     public Scenario withNemesis(NemesisSpec newNemesis) {
         Optional<NemesisSpec> added = Optional.of(newNemesis);
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, claim, faults, added, expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, added, expected);
     }
 
     /** Returns a copy without a random nemesis. */
@@ -479,7 +567,7 @@ public record Scenario(
                 workload,
                 limits,
                 seed,
-                claim,
+                requirements,
                 faults,
                 Optional.empty(),
                 expected);

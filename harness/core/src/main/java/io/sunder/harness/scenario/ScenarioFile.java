@@ -11,7 +11,6 @@ import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.Percentile;
 import io.sunder.workloads.workload.Workload;
@@ -109,7 +108,7 @@ public final class ScenarioFile {
                 workload.orElseThrow(),
                 limits(file, cluster.defaults()),
                 file.number("seed"),
-                file.find("claim").map(ClaimSyntax::parse).orElse(Claim.NONE),
+                RequirementsSyntax.parse(file),
                 faults.orElse(List.of()),
                 nemesis.orElseThrow(),
                 expect.orElseThrow());

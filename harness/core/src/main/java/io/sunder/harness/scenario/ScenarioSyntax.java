@@ -149,9 +149,13 @@ public final class ScenarioSyntax {
             key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
                     .orElse(1),
             key(
+                    "require",
+                    RequirementsSyntax.REQUIRE,
+                    "Guarantees that must hold whatever the settings allow, as in [no-duplicates]. By default no record may be lost, and no consumer may go back; 'contract' removes that default."),
+            key("contract", RequirementsSyntax.CONTRACT, "Settings that the checks assume, as in {acks: all}."),
+            rejected(
                     "claim",
-                    ClaimSyntax.SYNTAX,
-                    "Guarantees that must hold whatever the settings permit, as in [durability], or settings that the checks assume, as in {acks: all}."),
+                    "has been replaced; write guarantees under 'require', and settings to assume under 'contract'"),
             key("expect", ExpectedVerdict.SYNTAX, "The verdict with which a run passes.")
                     .orElse("valid"),
             key(ReproducedBug.KEY, ReproducedBug.SYNTAX, "The bug that the scenario shows with its target and seed."),
@@ -171,11 +175,15 @@ public final class ScenarioSyntax {
 
     /** Returns a key that is always an error, because the setting of this name is an option of the command line. */
     private static KeySyntax option(String name) {
+        return rejected(name, "is not part of a scenario; give it on the command line, as --" + name);
+    }
+
+    private static KeySyntax rejected(String name, String problem) {
         return KeySyntax.internal(
                 name,
                 new ScalarSyntax(
                         value -> {
-                            throw value.error("is not part of a scenario; give it on the command line, as --" + name);
+                            throw value.error(problem);
                         },
                         schema -> schema.putObject("not")));
     }

@@ -54,7 +54,7 @@ public class ValidationTest {
             kafka         | security: {tls: all}, faults: [{at: 1s, drop: {links: nodes, api: Fetch, message: request}}] | needs links without TLS
             kafka         | security: {tls: clients}, faults: [{when: {event: {is: request, api: Produce}}, kill: 1}] | TLS hides its event
             kafka         | security: {tls: all}, faults: [{when: {event: truncation}, kill: 1}] | TLS hides its event
-            kafka         | claim: [availability]                  | outages have no limit
+            kafka         | require: [availability]                  | outages have no limit
             tansu         | brokers: 3                             | the target supports at most 1
             kafka         | topics: [{name: t, existing: true}]       | require an existing cluster
             bootstrap:b:1 | faults: [{at: 1s, kill: 1}]            | needs a cluster started by Sunder

@@ -52,8 +52,10 @@ class ScenarioErrorsTest {
             producer: {acks: all}                               | it belongs under 'workload'
             workload: {acks: all}                               | it belongs under 'producer'
             topics: [{name: a, min.insync.replicas: 2}]         | it belongs under 'config'
-            claim: {acks: every}                                | acks must be one of 0, 1, all
-            claim: [durable]                                    | nor one of the guarantees durability
+            contract: {acks: every}                                | acks must be one of 0, 1, all
+            require: [durable]                                    | is not a guarantee; expected durability
+            require: [acks=all]                                 | is a setting, not a guarantee
+            claim: [durability]                                 | write guarantees under 'require'
             expect: {invalid: [monotonic-read]}                 | did you mean 'monotonic-reads'?
             """)
     void aCommonMistakeGetsTheRightForm(String text, String advice) {

@@ -147,7 +147,7 @@ class ScenarioFileTest {
             "name: x\\nfaults: [{at: 1s, delay: {link: 2>1, api: Fetch, message: request}}]" | the key 'latency' is missing
             "name: x\\nimages: {zoo: a}"                                   | unknown key 'zoo'; known: kafka, target-broker, toxiproxy
             "name: x\\nimages: {kafka: ''}"                                | s.yaml:2:17: scenario.images.kafka: '' is not the name of an image
-            "name: x\\nclaim: {ack: all}"                                  | unknown key 'ack'
+            "name: x\\ncontract: {ack: all}"                                  | unknown key 'ack'
             "name: x\\nworkload: {name: queue}"                            | 'queue' is not a workload
             "name: x\\ntopics: [{name: 'a b'}]"                            | 'a b' is not a valid topic name
             "name: x\\ntime-limit: 5s\\nfaults: [{at: 5s, kill: 1}]"       | s.yaml:3:15: scenario.faults[0].at: the fault would be injected after the end of the run: the time limit is 5s

@@ -125,6 +125,7 @@ public final class HistoryAssert {
         }
         Stream.of(
                         verdict.reasons().stream(),
+                        verdict.responsibility().stream(),
                         verdict.clients().flatMap(ClientCoverage::firstLoss).stream(),
                         verdict.unknownMessages().stream())
                 .flatMap(Function.identity())

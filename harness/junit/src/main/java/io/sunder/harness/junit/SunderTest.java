@@ -56,6 +56,12 @@ public @interface SunderTest {
     /** Kafka's settings of the producers of Sunder's workload, such as {@code "acks=1"}. */
     String[] producer() default {};
 
+    /**
+     * Guarantees that must hold whatever the settings allow, such as {@code "no-duplicates"}, in addition to those of the
+     * scenario. By default no record may be lost, and no consumer may go back; {@code "contract"} removes that default.
+     */
+    String[] require() default {};
+
     /** A scenario to run in full: a file, or a name from the library. Without one, the test injects its own faults. */
     String scenario() default "";
 

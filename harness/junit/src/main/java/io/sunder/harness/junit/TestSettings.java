@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.Requirements;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,8 @@ final class TestSettings {
         long seed = parameter.apply("sunder.seed").map(TestSettings::seed).orElse(first + invocation(uniqueId) - 1);
         Scenario scenario = withClientTopics(read, annotation, has(text, "topics"))
                 .withTarget(Target.parse(target).toString())
-                .withSeed(seed);
+                .withSeed(seed)
+                .requiring(Requirements.parse(List.of(annotation.require())));
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));

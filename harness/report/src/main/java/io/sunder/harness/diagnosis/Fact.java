@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The cause of an application's violation, or a circumstance of any violation. A signature has a fact only if the
+ * The cause of a violation in an application or in the settings, or a circumstance of any violation. A signature has a fact only if the
  * evidence shows it.
  */
 public enum Fact {
@@ -29,6 +29,7 @@ public enum Fact {
             "an instance fetched an input again without resuming from a committed offset of the same group"),
     RETRY_WITHOUT_IDEMPOTENCE("an instance without idempotence sent a result again that a broker had appended"),
     ABORTED_INPUT_READ("an instance fetched the input of an aborted transaction with read_uncommitted"),
+    ALLOWED_BY_SETTINGS("the settings allow it, and only the requirements forbid it"),
     AFTER_ELECTION(true, "the leader changed"),
     AFTER_UNCLEAN_ELECTION(true, "a replica outside the ISR was elected"),
     AFTER_TRUNCATION(true, "a replica truncated the offset"),

@@ -46,6 +46,11 @@ public record Signature(
         return error.replaceAll("\\d+", "N");
     }
 
+    /** Returns whether the settings allow the violation, and only the requirements forbid it. */
+    public boolean isAllowedBySettings() {
+        return facts.contains(Fact.ALLOWED_BY_SETTINGS);
+    }
+
     /** Returns whether more than the circumstances is known. */
     public boolean hasCause() {
         return error.isPresent() || !bugs.isEmpty() || !mechanism().isEmpty();

@@ -32,9 +32,7 @@ import java.util.stream.Stream;
 public final class Signatures {
     private final CheckedHistory checked;
     private final ViolatedRun run;
-    private final Map<Key, Map<String, Long>> counts = new LinkedHashMap<>();
-
-    private record Key(Signature signature, boolean claimed) {}
+    private final Map<Signature, Map<String, Long>> counts = new LinkedHashMap<>();
 
     private Signatures(CheckedHistory checked, Optional<Path> directory) {
         this.checked = checked;
@@ -54,8 +52,7 @@ public final class Signatures {
                 .sorted(Comparator.comparing(found -> found.kind().isInvariant()))
                 .forEach(signatures::add);
         return signatures.counts.entrySet().stream()
-                .map(group -> new ViolationGroup(
-                        group.getKey().signature, group.getKey().claimed, group.getValue(), Optional.empty()))
+                .map(group -> new ViolationGroup(group.getKey(), group.getValue(), Optional.empty()))
                 .toList();
     }
 
@@ -63,15 +60,16 @@ public final class Signatures {
         if (found.kind().isInvariant()) {
             found.examples()
                     .forEach(example -> add(
-                            new Key(
-                                    signature(Violation.ofInvariant(found.kind(), example)),
+                            signature(
+                                    Violation.ofInvariant(found.kind(), example),
                                     example.clause().isPresent()),
                             1,
                             example.partition()));
         } else if (found.kind().concernsApplication()) {
             addOfApplication(found);
         } else {
-            addOfHistory(found);
+            addOfHistory(found, false);
+            addOfHistory(found, true);
         }
     }
 
@@ -86,37 +84,42 @@ public final class Signatures {
                     ? Circumstances.ofUpgrades(run.history(), OptionalInt.empty(), EventIndex.NEVER)
                     : Circumstances.of(Violation.unlocated(found.kind(), example.partition()), run);
             cause.ifPresent(facts::add);
+            example.clause().ifPresent(permission -> facts.add(Fact.ALLOWED_BY_SETTINGS));
             add(
-                    new Key(
-                            new Signature(found.kind(), facts, Optional.empty(), List.of(), application),
-                            example.clause().isPresent()),
+                    new Signature(found.kind(), facts, Optional.empty(), List.of(), application),
                     found.extents().get(i).count(),
                     example.partition());
         }
     }
 
-    private void addOfHistory(Findings found) {
-        Map<String, Long> unlocated = new TreeMap<>(found.byPartition());
+    /** Adds the violations that only the requirements forbid, or else the others. */
+    private void addOfHistory(Findings found, boolean onlyRequired) {
+        Map<String, Long> unlocated = new TreeMap<>(onlyRequired ? found.onlyRequired() : found.byPartition());
+        if (!onlyRequired) {
+            found.onlyRequired().forEach((name, count) -> unlocated.merge(name, -count, Long::sum));
+        }
         for (AnomalyLocations locations : checked.locations()) {
-            if (locations.kind() == found.kind() && locations.anomalyClass() == AnomalyClass.VIOLATION) {
+            if (locations.kind() == found.kind()
+                    && locations.anomalyClass() == AnomalyClass.VIOLATION
+                    && locations.onlyRequired() == onlyRequired) {
                 String name = locations.partition();
                 locations.places().forEach(place -> {
                     unlocated.merge(name, -1L, Long::sum);
                     violations(found.kind(), name, place)
-                            .map(this::signature)
+                            .map(violation -> signature(violation, onlyRequired))
                             .distinct()
-                            .forEach(signature -> add(new Key(signature, place.claimed()), 1, name));
+                            .forEach(signature -> add(signature, 1, name));
                 });
             }
         }
         // The violations of nodes and of the recovery have no place in a partition.
-        for (Exit exit : exits(found, run.history())) {
+        for (Exit exit : exits(found, run.history(), onlyRequired)) {
             unlocated.merge(exit.name(), -1L, Long::sum);
-            add(new Key(signature(Violation.of(exit)), false), 1, exit.name());
+            add(signature(Violation.of(exit), onlyRequired), 1, exit.name());
         }
         unlocated.forEach((name, count) -> {
             if (count > 0) {
-                add(new Key(signature(Violation.unlocated(found.kind(), name)), false), count, name);
+                add(signature(Violation.unlocated(found.kind(), name), onlyRequired), count, name);
             }
         });
     }
@@ -159,7 +162,13 @@ public final class Signatures {
                 kind, partition, place.offset(), row, Math.min(seenEvent, place.firstEvent()), place.lastEvent()));
     }
 
-    private Signature signature(Violation violation) {
+    /** What the settings allow is no bug of the broker, whatever else has happened. */
+    private Signature signature(Violation violation, boolean onlyRequired) {
+        if (onlyRequired) {
+            Set<Fact> facts = Circumstances.of(violation, run);
+            facts.add(Fact.ALLOWED_BY_SETTINGS);
+            return new Signature(violation.kind(), facts, violation.exit().flatMap(Exit::error));
+        }
         return Recognizers.recognize(violation, run)
                 .orElseGet(() -> new Signature(
                         violation.kind(),
@@ -168,15 +177,16 @@ public final class Signatures {
     }
 
     /** The verdict has an example of every exit. */
-    private static List<Exit> exits(Findings found, HistoryIndex history) {
+    private static List<Exit> exits(Findings found, HistoryIndex history, boolean onlyRequired) {
         return history.cluster().incarnations().exits().stream()
                 .filter(exit -> found.kind() == AnomalyKind.NODE_EXIT
                         && found.examples().stream()
+                                .filter(example -> example.clause().isPresent() == onlyRequired)
                                 .anyMatch(example -> example.events().contains(exit.exitedEvent())))
                 .toList();
     }
 
-    private void add(Key key, long count, String subject) {
-        counts.computeIfAbsent(key, unused -> new HashMap<>()).merge(subject, count, Long::sum);
+    private void add(Signature signature, long count, String subject) {
+        counts.computeIfAbsent(signature, unused -> new HashMap<>()).merge(subject, count, Long::sum);
     }
 }

@@ -8,13 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The violations of one run that have the same signature, and the same ruling of the contract.
+ * The violations of one run that have the same signature.
  *
- * @param claimed whether the settings permit them, or may do so, and only a claim forbids them
  * @param counts their numbers by partition or node, sorted by name
  * @param ticket the ticket of the baseline entry that matches; empty if the violations are new
  */
-public record ViolationGroup(Signature signature, boolean claimed, Map<String, Long> counts, Optional<String> ticket) {
+public record ViolationGroup(Signature signature, Map<String, Long> counts, Optional<String> ticket) {
 
     private static final int MAX_LISTED_PARTITIONS = 3;
 
@@ -22,9 +21,9 @@ public record ViolationGroup(Signature signature, boolean claimed, Map<String, L
         counts = Collections.unmodifiableMap(new TreeMap<>(counts));
     }
 
-    /** Creates a group of new violations that the contract itself forbids. */
+    /** Creates a group of new violations. */
     public ViolationGroup(Signature signature, Map<String, Long> counts) {
-        this(signature, false, counts, Optional.empty());
+        this(signature, counts, Optional.empty());
     }
 
     /** Returns the number of violations. */
@@ -44,12 +43,12 @@ public record ViolationGroup(Signature signature, boolean claimed, Map<String, L
 
     /** Returns a copy with another ticket, or without one. */
     public ViolationGroup withTicket(Optional<String> newTicket) {
-        return new ViolationGroup(signature, claimed, counts, newTicket);
+        return new ViolationGroup(signature, counts, newTicket);
     }
 
     /** Returns a copy with other violations of the same signature. */
     public ViolationGroup withCounts(Map<String, Long> newCounts) {
-        return new ViolationGroup(signature, claimed, newCounts, ticket);
+        return new ViolationGroup(signature, newCounts, ticket);
     }
 
     /** Returns a text such as {@code 3 duplicate in orders-0}. */

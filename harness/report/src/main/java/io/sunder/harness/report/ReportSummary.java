@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The top of the HTML report: what was run, the verdict's first line, and how it came about.
  *
  * @param tone the name of the colour in page.css, which is amber for a loss or duplicates that are allowed
- * @param claim what was demanded beyond the settings; empty if nothing
+ * @param required what was demanded beyond the settings; empty if nothing
  * @param reasons the verdict's reasons, except for the elections and truncations, which the report lists with links
  * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
@@ -41,7 +41,7 @@ record ReportSummary(
         String name,
         String tone,
         String heading,
-        String claim,
+        String required,
         List<String> reasons,
         List<CauseView> cause,
         List<String> facts,
@@ -64,7 +64,8 @@ record ReportSummary(
                 .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
                 .toList();
         Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
-        List<String> reasons = Stream.concat(verdict.reasons().stream(), clientLoss)
+        List<String> reasons = Stream.of(verdict.reasons().stream(), verdict.responsibility().stream(), clientLoss)
+                .flatMap(texts -> texts)
                 .filter(reason -> !steps.contains(reason))
                 .distinct()
                 .map(ReportSummary::sentence)
@@ -82,7 +83,7 @@ record ReportSummary(
                 HtmlTemplates.tone(
                         verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
                 sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
-                String.join(", ", verdict.claim().words()),
+                String.join(", ", verdict.requirements().words()),
                 reasons,
                 cause,
                 facts(verdict, index),

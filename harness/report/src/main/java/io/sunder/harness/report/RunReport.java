@@ -192,7 +192,7 @@ public final class RunReport {
     private String render(Path history, Path directory) throws IOException {
         Optional<HistoryHeader> header = index.header();
         ReportSummary summary = ReportSummary.of(verdict, index, signatures, logs);
-        Contract checked = verdict.claim().applyTo(verdict.contract());
+        Contract checked = verdict.requirements().applyTo(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()
                         .map(topic -> Map.entry(

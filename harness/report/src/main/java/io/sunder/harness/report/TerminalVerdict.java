@@ -57,6 +57,7 @@ public final class TerminalVerdict {
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         List<String> reasons = verdict.reasons();
         reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));
+        verdict.responsibility().ifPresent(text -> summary.addInFull("cause", text));
         reasons.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "cause", step));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);
@@ -65,8 +66,8 @@ public final class TerminalVerdict {
                 .results()
                 .forEach(result -> summary.addRow(colour(result.status()), result.label(), result.describe()));
         guarantees.settings().abbreviate().ifPresent(text -> summary.add(Rank.ESSENTIAL, "settings", text));
-        if (!verdict.claim().isEmpty()) {
-            summary.add(Rank.ESSENTIAL, "claim", verdict.claim().toString());
+        if (!verdict.requirements().words().isEmpty()) {
+            summary.add(Rank.ESSENTIAL, "require", verdict.requirements().toString());
         }
         verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
         counts(verdict, AnomalyClass.VIOLATION).ifPresent(text -> summary.add(Rank.IMPORTANT, "violated", text));

@@ -9,9 +9,9 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.convert.HistoryImport;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,19 +43,19 @@ public final class ReportFile {
 
     /** Checks a history, writes its report, and returns the report's path. */
     public static Path write(Path history, Path report) {
-        return write(history, Claim.NONE, List.of(), report);
+        return write(history, Requirements.DEFAULT, List.of(), report);
     }
 
     /**
-     * Like {@link #write(Path, Path)}, with a claim in addition to that of the history, and with server logs whose
+     * Like {@link #write(Path, Path)}, with requirements in addition to those of the history, and with server logs whose
      * timestamps are in the local zone unless they name one.
      */
-    public static Path write(Path history, Claim claim, List<Path> brokerLogs, Path report) {
+    public static Path write(Path history, Requirements requirements, List<Path> brokerLogs, Path report) {
         if (Files.exists(history) && !Files.isRegularFile(history)) {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
         }
         ReportPreparation preparation = new ReportPreparation();
-        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).claiming(claim), preparation);
+        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).requiring(requirements), preparation);
         BrokerLogs logs = brokerLogs.isEmpty()
                 ? BrokerLogs.NONE
                 : BrokerLogs.read(

@@ -126,10 +126,13 @@ final class CorpusCommands {
         @Option(names = "--accept", description = "Write the new results to the table.")
         private boolean accept;
 
+        @Mixin
+        private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+
         @Override
         public Integer call() {
             CorpusTable table = new CorpusTable(file);
-            List<CorpusRow> rows = selection.corpus().check(selection.entries());
+            List<CorpusRow> rows = selection.corpus().check(selection.entries(), requirements.requirements());
             List<String> changes =
                     rows.stream().flatMap(row -> table.change(row).stream()).toList();
             changes.forEach(System.out::println);

@@ -11,6 +11,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Requirements;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,11 +71,15 @@ public final class Corpus {
         return RunSummary.of(planned.key(), settings.scenario().expected(), result);
     }
 
-    /** Checks the saved runs with the current code, in parallel. Returns a row for each entry, in the same order. */
-    public List<CorpusRow> check(List<CorpusEntry> entries) {
+    /**
+     * Checks the saved runs with the current code, in parallel. Returns a row for each entry, in the same order.
+     *
+     * @param requirements what to check in addition to the requirements of each scenario
+     */
+    public List<CorpusRow> check(List<CorpusEntry> entries, Requirements requirements) {
         return entries.parallelStream()
                 .map(one -> isSaved(one.plan(directory))
-                        ? CorpusRow.of(one.name(), run(one.name()))
+                        ? CorpusRow.of(one.name(), run(one.name()), requirements)
                         : CorpusRow.without(one.name(), "not saved"))
                 .toList();
     }

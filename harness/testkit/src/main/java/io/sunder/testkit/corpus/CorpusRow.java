@@ -8,6 +8,8 @@ import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,11 +38,12 @@ public record CorpusRow(String name, String history, String verdict, Map<String,
     }
 
     /** Checks a run. A failure becomes the row's verdict, so that it does not hide the other rows. */
-    static CorpusRow of(String name, RunDirectory run) {
+    static CorpusRow of(String name, RunDirectory run, Requirements requirements) {
         try {
             Optional<String> hash = SimulationRecord.read(run.path())
                     .map(simulation -> simulation.historyHash().substring(0, HASH_LENGTH));
-            CheckedHistory checked = HistoryCheck.examine(run.history());
+            CheckedHistory checked =
+                    HistoryCheck.examine(HistorySource.of(run.history()).requiring(requirements));
             Verdict verdict = checked.verdict();
             Map<String, Long> counts = counts(
                     verdict,

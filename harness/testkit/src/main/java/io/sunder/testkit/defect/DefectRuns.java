@@ -11,6 +11,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Requirements;
 import io.sunder.testkit.defect.GradedRun.Grade;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,9 +96,10 @@ public final class DefectRuns {
     private PlannedRun plannedRun(PlantedDefect defect, boolean planted) {
         String text = defect.scenarioText().orElseThrow();
         Scenario scenario = ScenarioFile.parse(
-                defect.scenario(),
-                text,
-                cluster -> DefectCatalogue.plant(cluster, planted ? Set.of(defect.id()) : Set.of()));
+                        defect.scenario(),
+                        text,
+                        cluster -> DefectCatalogue.plant(cluster, planted ? Set.of(defect.id()) : Set.of()))
+                .requiring(Requirements.CONTRACT);
         String heading = planted ? "# with --defect " + defect.id() + "\n" : "";
         return new PlannedRun(key(defect, planted), settings(scenario, heading + text, planted));
     }

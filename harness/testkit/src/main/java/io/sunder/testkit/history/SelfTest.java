@@ -1,6 +1,8 @@
 package io.sunder.testkit.history;
 
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -149,7 +151,7 @@ public final class SelfTest {
         Path file = work.resolve(name + ".jsonl");
         try {
             history.write(file);
-            return view.apply(HistoryCheck.check(file));
+            return view.apply(HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT)));
         } finally {
             delete(file);
         }

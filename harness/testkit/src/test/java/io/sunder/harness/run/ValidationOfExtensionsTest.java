@@ -39,7 +39,7 @@ public class ValidationOfExtensionsTest {
             target-broker | workload: {name: txn, epochs-left: 1}  | 'epochs-left' needs two brokers of Apache Kafka
             kafka         | workload: {name: txn, epochs-left: 1}, properties: {transactional.id.expiration.ms: 900} | 'epochs-left' needs
             target-broker | workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | the workload application needs consumer groups
-            kafka         | claim: [atomicity], workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | of an application are not recorded
+            kafka         | require: [atomicity], workload: {name: application, command: x, reads: a, writes: b, guarantee: exactly-once} | of an application are not recorded
             """)
     void missingCapabilitiesAreNamedInTheError(String target, String rest, String message) {
         assertThatThrownBy(() -> require(scenario(target, rest))).hasMessageContaining(message);

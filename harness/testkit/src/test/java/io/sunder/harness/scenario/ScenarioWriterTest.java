@@ -42,7 +42,7 @@ class ScenarioWriterTest {
             min-acknowledged: 7
             unavailable-limit: 1500ms
             seed: -9
-            claim: {acks: all}
+            contract: {acks: all}
             faults:
               - {at: 1s, cut: 2>1, for: 2s}
               - {at: 1.25s, blackhole: {link: client>3, direction: response}, for: 2s}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class CorpusTableTest {
         Files.copy(Path.of("../../histories/examples/lost-write.jsonl"), run.history());
         Files.writeString(run.verdict(), "{\"verdict\": \"valid\"}");
 
-        assertThat(CorpusRow.of("a", run).line())
+        assertThat(CorpusRow.of("a", run, Requirements.DEFAULT).line())
                 .startsWith("a\treal\tinvalid\t")
                 .contains("violation:lost-write=1");
     }
@@ -62,9 +63,10 @@ class CorpusTableTest {
         CorpusEntry saved = new CorpusEntry("a", "name: a", Optional.empty());
         RunDirectory run = RunDirectory.of(Files.createDirectory(directory.resolve("a")));
         Files.writeString(run.scenario(), saved.plan(directory).settings().text());
-        List<CorpusRow> rows = new ArrayList<>(corpus.check(List.of(saved)));
+        List<CorpusRow> rows = new ArrayList<>(corpus.check(List.of(saved), Requirements.DEFAULT));
         Files.writeString(run.path().resolve(Corpus.COMPLETE), "");
-        rows.addAll(corpus.check(List.of(new CorpusEntry("a", "name: a\nseed: 2", Optional.empty()), saved)));
+        rows.addAll(corpus.check(
+                List.of(new CorpusEntry("a", "name: a\nseed: 2", Optional.empty()), saved), Requirements.DEFAULT));
 
         table().accept(rows, List.of("a"));
 

@@ -40,7 +40,7 @@ class GradedRunTest {
                 base.events(),
                 base.operations(),
                 base.contract(),
-                base.claim(),
+                base.requirements(),
                 base.topicContracts(),
                 base.findings(),
                 base.findings(),

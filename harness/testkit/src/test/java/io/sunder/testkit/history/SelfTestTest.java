@@ -47,7 +47,7 @@ class SelfTestTest {
                 verdict.events(),
                 verdict.operations(),
                 verdict.contract(),
-                verdict.claim(),
+                verdict.requirements(),
                 verdict.topicContracts(),
                 findings,
                 findings,

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.histories.check.HistoryCheck;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
@@ -49,10 +49,10 @@ class HeldGuaranteesTest {
 
     @Tag("ci")
     @Test
-    void aClaimOfOrderChecksTheResultsOfAnApplication() {
+    void requiringOrderChecksTheResultsOfAnApplication() {
         HistorySource source = HistorySource.of(RUNS.resolve("application/history.jsonl.zst"));
 
-        assertThat(HistoryCheck.check(source.claiming(Claim.parse(List.of("order"))))
+        assertThat(HistoryCheck.check(source.requiring(Requirements.parse(List.of("order"))))
                         .guarantees()
                         .headline())
                 .startsWith("45 results are out of order");

@@ -1,6 +1,7 @@
 package io.sunder.histories.spark;
 
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
@@ -12,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -57,6 +60,12 @@ public final class CheckJob implements Callable<Integer> {
             description = "Bytes of an uncompressed file that one task parses (default: ${DEFAULT-VALUE}).")
     private long pieceBytes = 1L << 30;
 
+    @Option(names = "--require", paramLabel = "GUARANTEE", split = ",", description = "As for 'sunder check'.")
+    private List<String> required = new ArrayList<>();
+
+    @Option(names = "--contract", paramLabel = "SETTING=VALUE", split = ",", description = "As for 'sunder check'.")
+    private Map<String, String> assumed = new TreeMap<>();
+
     private CheckJob() {}
 
     public static void main(String[] args) {
@@ -77,11 +86,18 @@ public final class CheckJob implements Callable<Integer> {
             System.err.println("sunder: --piece-bytes must be at least 1, not " + pieceBytes);
             return BAD_INPUT;
         }
+        Requirements requirements;
+        try {
+            requirements = Requirements.parse(required, assumed);
+        } catch (IllegalArgumentException e) {
+            System.err.println("sunder: " + e.getMessage());
+            return BAD_INPUT;
+        }
         // A cluster may default to Kryo, which may not support records and exceptions. Little data is serialized
         // anyway.
         SparkConf conf = new SparkConf().set("spark.serializer", "org.apache.spark.serializer.JavaSerializer");
         try (JavaSparkContext spark = new JavaSparkContext(conf)) {
-            SparkCheck check = new SparkCheck(spark, pieceBytes, Findings.DEFAULT_EXAMPLES);
+            SparkCheck check = new SparkCheck(spark, pieceBytes, Findings.DEFAULT_EXAMPLES, requirements);
             FileSystem files = new Path(out).getFileSystem(spark.hadoopConfiguration());
             List<Path> directories = new ArrayList<>();
             for (int number = 1; number <= histories.size(); number++) {

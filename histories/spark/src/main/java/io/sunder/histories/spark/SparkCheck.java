@@ -3,8 +3,8 @@ package io.sunder.histories.spark;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.MultiPassCheck.Pass;
 import io.sunder.histories.check.MultiPassCheck.PassResult;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistoryPacker.PackedPiece;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.Verdict;
@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.hadoop.fs.FileSystem;
@@ -40,6 +41,7 @@ final class SparkCheck {
     private final Broadcast<SerializableConfiguration> settings;
     private final long pieceBytes;
     private final int maxExamples;
+    private final Requirements requirements;
 
     /**
      * A task's result, or the error in the history. The error is returned, because Spark would retry a task that
@@ -47,11 +49,12 @@ final class SparkCheck {
      */
     private record TaskResult(String json, List<HistoryException> malformed) implements Serializable {}
 
-    SparkCheck(JavaSparkContext spark, long pieceBytes, int maxExamples) {
+    SparkCheck(JavaSparkContext spark, long pieceBytes, int maxExamples, Requirements requirements) {
         this.spark = spark;
         this.settings = spark.broadcast(new SerializableConfiguration(spark.hadoopConfiguration()));
         this.pieceBytes = pieceBytes;
         this.maxExamples = maxExamples;
+        this.requirements = requirements;
     }
 
     /**
@@ -63,6 +66,8 @@ final class SparkCheck {
     Verdict check(Path history, Path shared) throws IOException {
         Broadcast<SerializableConfiguration> hadoop = settings; // local copies, because this object is not serializable
         int examples = maxExamples;
+        List<String> written = requirements.written();
+        Map<String, String> assumed = requirements.assumed();
         Path scratch = new Path(shared, "_packed-" + UUID.randomUUID());
         List<FilePiece> pieces = FilePiece.of(history, spark.hadoopConfiguration(), pieceBytes);
         Optional<java.nio.file.Path> trace = localTrace(history);
@@ -73,7 +78,7 @@ final class SparkCheck {
                     PackedPiece.class,
                     piece -> piece.pack(hadoop.value().value(), scratch));
             Broadcast<String> ordered = spark.broadcast(JSON.writeValueAsString(FilePiece.inOrder(pieces, packed)));
-            MultiPassCheck passes = passes(ordered, hadoop, examples);
+            MultiPassCheck passes = passes(ordered, hadoop, examples, requirements);
             return passes.verdict(
                     history.getName(),
                     trace.map(TraceFile::at).orElseGet(TraceFile::none),
@@ -85,7 +90,7 @@ final class SparkCheck {
                                     round.get(0).bytes() / 1_000_000),
                             round.stream().map(JSON::writeValueAsString).toList(),
                             PassResult.class,
-                            pass -> passes(ordered, hadoop, examples)
+                            pass -> passes(ordered, hadoop, examples, Requirements.parse(written, assumed))
                                     .run(JSON.readValue(pass, Pass.class), TraceFile.none())));
         } finally {
             scratch.getFileSystem(spark.hadoopConfiguration()).delete(scratch, true);
@@ -112,12 +117,15 @@ final class SparkCheck {
     }
 
     private static MultiPassCheck passes(
-            Broadcast<String> pieces, Broadcast<SerializableConfiguration> hadoop, int examples) {
+            Broadcast<String> pieces,
+            Broadcast<SerializableConfiguration> hadoop,
+            int examples,
+            Requirements requirements) {
         return new MultiPassCheck(
                 List.of(JSON.readValue(pieces.value(), PackedPiece[].class)),
                 packed -> new Path(packed).getFileSystem(hadoop.value().value()).open(new Path(packed)),
                 examples,
-                Claim.NONE);
+                requirements);
     }
 
     /** Returns the memory budget of a pass: half of a task's share of the heap. */

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.anomaly.PartitionFindings.PossibleLoss;
+import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -11,13 +13,16 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.RecordCounts;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts what became of every acknowledged record of a partition. The count does not depend on who had read a record,
  * or under which kind of anomaly its loss is listed. A lost record that no checker has reported as missing gets a
- * finding.
+ * finding. Only the loss that is proven here violates the default requirements.
  */
 public final class Durability {
     /** What became of a record. If it has several copies, the first of their fates in this order applies. */
@@ -47,6 +52,9 @@ public final class Durability {
     /** The rows whose offsets the final reader passed without receiving a record. */
     private final BitSet skipped = new BitSet(0);
 
+    /** The most lenient ruling with which the loss of a record has been reported, by the row of its original. */
+    private final Map<Integer, Ruling> excused = new HashMap<>();
+
     /** For each offset of the final log, the latest send of the records up to it. Built on first use. */
     private @Nullable NavigableMap<Long, Long> survivorSends;
 
@@ -65,7 +73,20 @@ public final class Durability {
 
     /** Call this after the checkers that find missing records. */
     public static void check(PartitionCheck partition, Report report) {
-        new Durability(partition, report).count(report);
+        Durability check = new Durability(partition, report);
+        partition.possibleLosses().forEach(check::decide);
+        partition.possibleLosses().clear();
+        check.count(report);
+    }
+
+    /** A record that was aborted, or of which a copy remains, is missing without being lost. */
+    private void decide(PossibleLoss loss) {
+        int row = records.isCopy(loss.row()) ? records.original(loss.row()) : loss.row();
+        boolean lost = !records.failed(row) && fateOfRecord(row) == Fate.LOST;
+        found.add(loss, lost);
+        if (lost) {
+            excused.merge(row, loss.ruling(), (first, later) -> first.or(() -> later));
+        }
     }
 
     /**
@@ -102,20 +123,24 @@ public final class Durability {
         for (int row = 0; row < records.size(); row++) {
             if (records.acked(row) && !records.isCopy(row)) {
                 acknowledged++;
-                Fate fate = records.duplicated(row) ? fateOfCopies(row) : fate(row);
+                Fate fate = fateOfRecord(row);
                 if (fate == Fate.SERVED) {
                     served++;
                 } else if (fate == Fate.UNDECIDED) {
                     missing = missing.plus(new RecordCounts(0, 0, 0, 0, 1));
                 } else if (fate == Fate.LOST) {
                     boolean read = records.occurrences(row).intStream().anyMatch(records::wasRead);
-                    boolean forbidden = report(row).isForbidden();
+                    boolean forbidden = report.isViolation(report(row).anomalyClass());
                     missing = missing.plus(new RecordCounts(0, 1, forbidden ? 1 : 0, read ? 1 : 0, 0));
                 }
             }
         }
         report.add(missing.plus(new RecordCounts(acknowledged, 0, 0, 0, 0)));
         report.compared(Guarantee.DURABILITY, served, "record");
+    }
+
+    private Fate fateOfRecord(int row) {
+        return records.duplicated(row) ? fateOfCopies(row) : fate(row);
     }
 
     /** A copy that was rightly deleted was not lost, whatever became of the others. */
@@ -239,19 +264,23 @@ public final class Durability {
                 .orElse(partition.history().summary().events() - 1);
         String detail = ", but it is no longer in the log";
         boolean violation = records.occurrences(row).intStream().anyMatch(partition::hasViolation);
+        Supplier<AnomalyEvidence> evidence = () -> LostWrites.evidence(found, row, detail, detectedEvent);
         Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
+        Ruling counted = violation ? ruling : excused.getOrDefault(row, ruling);
         if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
             ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
+            counted = ruling;
             boolean explained = records.occurrences(row).intStream().anyMatch(this::isAbsentByViolation);
-            found.add(
-                    LostWrites.kind(ruling),
-                    ruling,
-                    explained,
-                    () -> LostWrites.evidence(found, row, detail, detectedEvent));
+            found.add(new PossibleLoss(LostWrites.kind(ruling), row, ruling, explained, evidence), true);
+        } else if (!violation && !excused.containsKey(row)) {
+            // Its finding takes it for deleted, but a truncation had removed it before.
+            Ruling truncated =
+                    partition.losses().ofVisibleRecord(row, detectedEvent).or(() -> PERMITTED_LOSS);
+            found.add(new PossibleLoss(AnomalyKind.LEGAL_LOSS, row, truncated, true, evidence), true);
         }
         if (records.inTransaction(row)) {
             partition.scope().lost().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
-        return ruling;
+        return counted;
     }
 }

@@ -284,7 +284,7 @@ public final class LostWrites {
         if (torn) {
             partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
-        found.add(kind(ruling), ruling, misrouted || torn, () -> evidence(row, detail, detectedEvent));
+        found.addLoss(kind(ruling), row, ruling, misrouted || torn, () -> evidence(row, detail, detectedEvent));
     }
 
     public static AnomalyKind kind(Ruling ruling) {

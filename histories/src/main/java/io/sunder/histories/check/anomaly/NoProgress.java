@@ -44,7 +44,7 @@ public final class NoProgress {
         if (limitMs.isPresent()) {
             unavailable(found, limitMs.getAsLong());
             delayedReads(found, limitMs.getAsLong());
-        } else if (partition.history().claim().has(Guarantee.AVAILABILITY)) {
+        } else if (partition.history().requirements().has(Guarantee.AVAILABILITY)) {
             report.untested(Guarantee.AVAILABILITY, "outages", "there is no limit; set max-unavailable");
         }
         countComparison(partition, limitMs, report);

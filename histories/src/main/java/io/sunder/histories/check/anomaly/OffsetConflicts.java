@@ -126,16 +126,20 @@ public final class OffsetConflicts {
         }
         found.reportedRecords().addMissing(row, AnomalyClass.VIOLATION);
         if (records.isAcknowledgedOccurrence(row)) {
-            found.addConsequence(
+            found.addLoss(
                     LostWrites.kind(ruling),
+                    row,
                     ruling,
+                    true,
                     () -> LostWrites.evidence(found, row, ", but another record has that offset", detectedEvent));
         } else if (records.wasRead(row)
                 && !records.failed(row)
                 && records.occurrences(row).intStream().noneMatch(partition.evidence()::survived)) {
-            found.addConsequence(
+            found.addLoss(
                     AnomalyKind.VANISHED_READ,
+                    row,
                     ruling,
+                    true,
                     () -> VanishedReads.evidence(found, row, "another record has that offset", detectedEvent));
         }
     }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.anomaly.PartitionFindings.PossibleLoss;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -50,6 +51,7 @@ public final class PartitionCheck {
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
     private final PartitionRules rules;
+    private final List<PossibleLoss> possibleLosses = new ArrayList<>();
     private final long firstFaultEvent;
     private final long lastChangeEvent;
     private @Nullable EarliestSeen earliestSeen;
@@ -366,6 +368,11 @@ public final class PartitionCheck {
                         positionEvent,
                         detectedEvent,
                         event -> !rules.cleanup().retention(offset, event).isForbidden());
+    }
+
+    /** Returns the findings that wait for {@link Durability}; see {@link PartitionFindings#addLoss}. */
+    List<PossibleLoss> possibleLosses() {
+        return possibleLosses;
     }
 
     /**

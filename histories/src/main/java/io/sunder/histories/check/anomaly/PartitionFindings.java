@@ -22,6 +22,10 @@ public final class PartitionFindings {
     private final PartitionCheck partition;
     private final Report report;
 
+    /** The arguments of {@link #addLoss}. */
+    record PossibleLoss(
+            AnomalyKind kind, int row, Ruling ruling, boolean consequence, Supplier<AnomalyEvidence> evidence) {}
+
     public PartitionFindings(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.report = report;
@@ -74,6 +78,32 @@ public final class PartitionFindings {
             addConsequence(kind, ruling, evidence);
         } else {
             addAnomaly(kind, ruling, evidence);
+        }
+    }
+
+    /**
+     * Adds an anomaly that says that a record is missing. Unless that is forbidden or normal, it is held back until
+     * {@link Durability} has decided whether the record was lost.
+     */
+    void addLoss(AnomalyKind kind, int row, Ruling ruling, boolean consequence, Supplier<AnomalyEvidence> evidence) {
+        if (ruling.isForbidden() || ruling.role() == Role.NORMAL) {
+            add(kind, ruling, consequence, evidence);
+        } else {
+            partition.possibleLosses().add(new PossibleLoss(kind, row, ruling, consequence, evidence));
+        }
+    }
+
+    /** Adds an anomaly that was held back. The default requirements forbid it only if its record is known to be lost. */
+    void add(PossibleLoss loss, boolean proven) {
+        if (proven && loss.ruling.isPermitted()) {
+            report.addAllowedLoss(
+                    loss.kind,
+                    loss.consequence ? Role.CONSEQUENCE : Role.BREACH,
+                    partition.name(),
+                    () -> example(loss.ruling.clause(), loss.evidence.get()),
+                    loss.evidence);
+        } else {
+            add(loss.kind, loss.ruling, loss.consequence, loss.evidence);
         }
     }
 

@@ -159,9 +159,11 @@ public final class VanishedReads {
 
     private void report(int row, Proof proof) {
         found.markMissing(row, proof.deletion, proof.ruling);
-        found.addAnomaly(
+        found.addLoss(
                 AnomalyKind.VANISHED_READ,
+                row,
                 proof.ruling,
+                false,
                 () -> evidence(found, row, proof.detail.get(), proof.detectedEvent));
     }
 

@@ -279,7 +279,7 @@ public final class ApplicationCheck {
             report.untested(Guarantee.ORDER, output.name(), ONLY_LATEST);
             return List.of();
         }
-        if (output.order() != Order.PER_KEY && !history.claim().has(Guarantee.ORDER)) {
+        if (output.order() != Order.PER_KEY && !history.requirements().has(Guarantee.ORDER)) {
             report.untested(Guarantee.ORDER, output.name(), "the output does not require 'order: per-key'");
             return List.of();
         }
@@ -314,7 +314,7 @@ public final class ApplicationCheck {
                     "input",
                     "only the application's recovery was checked");
         }
-        if (history.claim().has(Guarantee.AVAILABILITY)
+        if (history.requirements().has(Guarantee.AVAILABILITY)
                 || history.expectations().progress().unavailableMs().isPresent()) {
             report.untested(
                     Guarantee.AVAILABILITY, "outages of the application", "max-unavailable applies only to its input");

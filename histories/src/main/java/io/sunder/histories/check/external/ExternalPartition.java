@@ -75,7 +75,7 @@ final class ExternalPartition {
         Contract last = log.last()
                 .contract()
                 .applyTo(header.map(HistoryHeader::contract).orElseGet(Contract::strictest));
-        return ContractTimeline.of(history.claim()
+        return ContractTimeline.of(history.requirements()
                 .applyTo(header.filter(run -> run.lists(name))
                         .map(run -> last.orWeaker(run.contract(name)))
                         .orElse(last)));

@@ -17,7 +17,6 @@ import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientCoverage.Reason;
 import io.sunder.histories.verdict.ClientCoverage.Unchecked;
@@ -124,7 +123,7 @@ public final class ExternalWrites {
                 history.header().flatMap(HistoryHeader::application).isPresent());
         findings.forEach(report::add);
         long forbidden = losses.stream()
-                .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                .filter(found -> report.isViolation(found.anomalyClass()))
                 .mapToLong(Findings::count)
                 .sum();
         report(coverage, forbidden, report);
@@ -151,11 +150,11 @@ public final class ExternalWrites {
             report.compared(guarantee, compared, "record", "%s of your clients");
         }
         if (compared > 0 && !coverage.processingChecked()) {
-            // Sunder's workload must not satisfy a claim in place of the user's clients.
-            history.claim().guarantees().stream()
-                    .filter(claimed -> !TRACED.contains(claimed))
-                    .forEach(claimed -> report.untested(
-                            claimed, "your clients", "only the loss and duplication of their writes are traced"));
+            // Sunder's workload must not satisfy a written guarantee in place of the user's clients.
+            history.requirements().guarantees().stream()
+                    .filter(required -> !TRACED.contains(required))
+                    .forEach(required -> report.untested(
+                            required, "your clients", "only the loss and duplication of their writes are traced"));
         }
         if (isRelevant(coverage)) {
             report.add(coverage);

@@ -13,7 +13,6 @@ import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Extent.OffsetRange;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,22 +42,22 @@ public final class AnomalyLocations {
 
     private final AnomalyKind kind;
     private final AnomalyClass anomalyClass;
+    private final boolean onlyRequired;
     private final String partition;
     private final LongArrayList offsets = new LongArrayList();
     private final LongArrayList lastOffsets = new LongArrayList();
     private final LongArrayList values = new LongArrayList();
     private final LongArrayList firstEvents = new LongArrayList();
     private final LongArrayList lastEvents = new LongArrayList();
-    private final BitSet onlyClaimed = new BitSet();
 
-    AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, String partition) {
+    AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, boolean onlyRequired, String partition) {
         this.kind = kind;
         this.anomalyClass = anomalyClass;
+        this.onlyRequired = onlyRequired;
         this.partition = partition;
     }
 
-    void add(AnomalyEvidence evidence, boolean claimed) {
-        onlyClaimed.set(offsets.size(), claimed);
+    void add(AnomalyEvidence evidence) {
         List<Long> events = evidence.events();
         offsets.add(evidence.offset());
         lastOffsets.add(evidence.lastOffset());
@@ -73,6 +72,11 @@ public final class AnomalyLocations {
 
     public AnomalyClass anomalyClass() {
         return anomalyClass;
+    }
+
+    /** Returns whether the contract allows these findings, and only the requirements make them violations. */
+    public boolean onlyRequired() {
+        return onlyRequired;
     }
 
     public String partition() {
@@ -91,9 +95,8 @@ public final class AnomalyLocations {
      * @param value the id of the affected value, if any
      * @param firstEvent index of the first event that proves the finding
      * @param lastEvent index of the last one
-     * @param claimed whether only a claim makes it a violation
      */
-    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent, boolean claimed) {}
+    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent) {}
 
     /** Returns the place of each finding. */
     public Stream<FindingPlace> places() {
@@ -102,8 +105,7 @@ public final class AnomalyLocations {
                         offsets.getLong(i),
                         values.getLong(i) == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(values.getLong(i)),
                         firstEvents.getLong(i),
-                        lastEvents.getLong(i),
-                        onlyClaimed.get(i)));
+                        lastEvents.getLong(i)));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Receives the output of {@link Checker}s, and applies the claim to their findings. It counts all findings and keeps
+ * Receives the output of {@link Checker}s, and applies the requirements to their findings. It counts all findings and keeps
  * the first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
  * thread-safe.
  */
@@ -42,7 +43,8 @@ public final class Report {
     /** Maximum number of matching findings to keep. Further ones are only counted. */
     public static final int MAX_MATCHES = 1_000;
 
-    private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role) {}
+    /** Findings that only the requirements forbid have their own examples, which hide none of a broken contract. */
+    private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, boolean onlyRequired) {}
 
     private static final class Cell {
         private long count;
@@ -89,7 +91,20 @@ public final class Report {
             String partition,
             Supplier<AnomalyExample> example,
             Supplier<AnomalyEvidence> location) {
-        Key key = claimed(kind, anomalyClass, role);
+        add(key(kind, anomalyClass, role, kind == AnomalyKind.NONMONOTONIC_POLL), partition, example, location);
+    }
+
+    /** Adds the loss of a record that the contract allows, and that the evidence proves. */
+    public void addAllowedLoss(
+            AnomalyKind kind,
+            Role role,
+            String partition,
+            Supplier<AnomalyExample> example,
+            Supplier<AnomalyEvidence> location) {
+        add(key(kind, AnomalyClass.ALLOWED, role, true), partition, example, location);
+    }
+
+    private void add(Key key, String partition, Supplier<AnomalyExample> example, Supplier<AnomalyEvidence> location) {
         Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
         cell.count++;
         cell.byPartition.merge(partition, 1L, Long::sum);
@@ -101,28 +116,45 @@ public final class Report {
             if (room) {
                 cell.examples.add(built);
             }
-            keepIfMatching(new Finding(key.kind, key.anomalyClass, role, built));
+            keepIfMatching(new Finding(key.kind, key.anomalyClass, key.role, built));
         }
-        if (anomalyClass != AnomalyClass.NOTE) {
+        if (key.anomalyClass != AnomalyClass.NOTE) {
             cell.locations
-                    .computeIfAbsent(partition, name -> new AnomalyLocations(key.kind, key.anomalyClass, name))
-                    .add(location.get(), key.anomalyClass != anomalyClass);
+                    .computeIfAbsent(
+                            partition, name -> new AnomalyLocations(key.kind, key.anomalyClass, key.onlyRequired, name))
+                    .add(location.get());
         }
     }
 
-    /** Adds findings that their checker has grouped into extents. All of their examples are kept. */
+    /** Adds findings that their checker has grouped into extents. All examples are kept, and a loss must be proven. */
     public void add(Findings found) {
-        Key key = claimed(found.kind(), found.anomalyClass(), found.role());
-        Findings classified = found.as(key.kind, key.anomalyClass, key.role);
+        Key key = key(
+                found.kind(), found.anomalyClass(), found.role(), found.kind().isLoss());
+        Findings classified = key.onlyRequired ? found.asOnlyRequired(key.kind) : found;
         grouped.add(classified);
         classified.each().forEach(this::keepIfMatching);
     }
 
-    /** Whatever breaks a claimed guarantee is a violation, even if the settings permit it or may do so. */
-    private Key claimed(AnomalyKind kind, AnomalyClass anomalyClass, Role role) {
-        return role != Role.NORMAL && history.claim().has(kind.guarantee())
-                ? new Key(kind == AnomalyKind.LEGAL_LOSS ? AnomalyKind.LOST_WRITE : kind, AnomalyClass.VIOLATION, role)
-                : new Key(kind, anomalyClass, role);
+    /**
+     * What the contract allows is a violation if the requirements forbid it. What is undecided stays undecided.
+     *
+     * @param forbiddenByDefault whether it is a proven loss, or a consumer that went back
+     */
+    private Key key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, boolean forbiddenByDefault) {
+        Requirements requirements = history.requirements();
+        boolean forbidden = requirements.has(kind.guarantee()) || (forbiddenByDefault && requirements.hasDefault());
+        return forbidden && anomalyClass == AnomalyClass.ALLOWED && role != Role.NORMAL
+                ? new Key(
+                        kind == AnomalyKind.LEGAL_LOSS ? AnomalyKind.LOST_WRITE : kind,
+                        AnomalyClass.VIOLATION,
+                        role,
+                        true)
+                : new Key(kind, anomalyClass, role, false);
+    }
+
+    /** Returns whether a proven loss of this class is a violation of the contract or of the requirements. */
+    public boolean isViolation(AnomalyClass ofLoss) {
+        return key(AnomalyKind.LOST_WRITE, ofLoss, Role.BREACH, true).anomalyClass == AnomalyClass.VIOLATION;
     }
 
     private void keepIfMatching(Finding finding) {
@@ -138,7 +170,7 @@ public final class Report {
 
     /** Adds what became of some acknowledged records. */
     public void add(RecordCounts counts) {
-        records = records.plus(history.claim().has(Guarantee.DURABILITY) ? counts.withAllLossesForbidden() : counts);
+        records = records.plus(counts);
     }
 
     public void add(DurabilitySettings used) {
@@ -216,7 +248,8 @@ public final class Report {
                 cell.examples,
                 cell.locations.values().stream()
                         .flatMap(locations -> locations.extents(history).stream())
-                        .toList())));
+                        .toList(),
+                key.onlyRequired ? cell.byPartition : Map.of())));
         return new CheckResult(
                 Findings.merge(findings),
                 unknown,

@@ -9,13 +9,13 @@ import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.read.ClientNames;
@@ -75,10 +75,10 @@ public final class HistoryIndex implements HistoryVisitor {
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
     private @Nullable FaultPeriods faultPeriods;
-    private Claim claim;
+    private Requirements requirements;
 
-    private HistoryIndex(Claim claim) {
-        this.claim = claim;
+    private HistoryIndex(Requirements requirements) {
+        this.requirements = requirements;
     }
 
     /**
@@ -96,12 +96,12 @@ public final class HistoryIndex implements HistoryVisitor {
      * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
      */
     public static HistoryIndex of(HistorySource source) {
-        return of(source.claim(), index -> HistoryReader.read(source, index.partitionIds, index.values, index));
+        return of(source.requirements(), index -> HistoryReader.read(source, index.partitionIds, index.values, index));
     }
 
     /** Builds an index from another source of events; {@code reading} must pass all events to the given index. */
-    public static HistoryIndex of(Claim claim, Function<HistoryIndex, ReadSummary> reading) {
-        HistoryIndex index = new HistoryIndex(claim);
+    public static HistoryIndex of(Requirements requirements, Function<HistoryIndex, ReadSummary> reading) {
+        HistoryIndex index = new HistoryIndex(requirements);
         index.summary = reading.apply(index);
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
@@ -131,8 +131,8 @@ public final class HistoryIndex implements HistoryVisitor {
 
     @Override
     public void header(HistoryHeader recorded) {
-        HistoryHeader found = recorded.claiming(claim);
-        claim = found.claim();
+        HistoryHeader found = recorded.requiring(requirements);
+        requirements = found.requirements();
         header = Optional.of(found);
         progress.header(found);
         cluster.onHeader(found);
@@ -273,7 +273,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the contract against which the history is checked. */
     public Contract contract() {
-        return header.map(HistoryHeader::judgedBy).orElseGet(() -> claim.applyTo(Contract.strictest()));
+        return header.map(HistoryHeader::judgedBy).orElseGet(() -> requirements.applyTo(Contract.strictest()));
     }
 
     /** Returns the weakest contract that a partition has had. What it forbids was forbidden at all times. */
@@ -281,7 +281,7 @@ public final class HistoryIndex implements HistoryVisitor {
         return contracts(partition).weakest();
     }
 
-    /** Returns the contracts against which a partition is checked, with the claimed fields replaced. */
+    /** Returns the contracts against which a partition is checked, with the assumed fields replaced. */
     public ContractTimeline contracts(String partition) {
         return contracts.computeIfAbsent(partition, name -> {
             Contract initial = header.map(found -> found.contract(name)).orElseGet(Contract::strictest);
@@ -289,19 +289,19 @@ public final class HistoryIndex implements HistoryVisitor {
             boolean createdLater = header.filter(found -> !found.topics().isEmpty() && !found.lists(name))
                     .isPresent();
             return events.isEmpty()
-                    ? ContractTimeline.of(claim.applyTo(initial))
+                    ? ContractTimeline.of(requirements.applyTo(initial))
                     : ContractTimeline.of(
-                            Optional.of(claim.applyTo(initial)).filter(any -> !createdLater),
+                            Optional.of(requirements.applyTo(initial)).filter(any -> !createdLater),
                             events,
-                            change -> claim.applyTo(change.applyTo(initial)),
+                            change -> requirements.applyTo(change.applyTo(initial)),
                             cluster.partition(name).replicas(),
                             cluster.nodes());
         });
     }
 
-    /** Returns the claim of the header and of the user. */
-    public Claim claim() {
-        return claim;
+    /** Returns the requirements of the header and of the user. */
+    public Requirements requirements() {
+        return requirements;
     }
 
     /** Returns whether only a complete final read shows that no record was lost. An imported history has none. */

@@ -188,10 +188,10 @@ public final class PartitionIndex {
      * before.
      *
      * @param transaction the transaction's id in {@link Transactions}, or {@link Records#NONE}
-     * @param claimedAcks a weaker acks setting in the event is ignored
-     * @param idempotenceClaimed whether to ignore the idempotence setting in the event
+     * @param assumedAcks a weaker acks setting in the event is ignored
+     * @param idempotenceAssumed whether to ignore the idempotence setting in the event
      */
-    int invoked(Event event, int i, int transaction, Acks claimedAcks, boolean idempotenceClaimed) {
+    int invoked(Event event, int i, int transaction, Acks assumedAcks, boolean idempotenceAssumed) {
         boolean txn = transaction != Records.NONE;
         int row = records.invoked(event.sendValue(i), event.process(), event.index(), txn);
         if (row == Records.NONE) {
@@ -204,10 +204,10 @@ public final class PartitionIndex {
         if (event.hasSendDetails()) {
             sendAttributes.sent(row, event, i);
         }
-        event.acks().filter(acks -> acks.compareTo(claimedAcks) >= 0).ifPresent(acks -> records.setAcks(row, acks));
+        event.acks().filter(acks -> acks.compareTo(assumedAcks) >= 0).ifPresent(acks -> records.setAcks(row, acks));
         if (event.kind() == OperationKind.TXN) {
             records.setIdempotent(row, true); // transactions require idempotence
-        } else if (!idempotenceClaimed && event.idempotence().isPresent()) {
+        } else if (!idempotenceAssumed && event.idempotence().isPresent()) {
             records.setIdempotent(row, event.idempotence().get());
         }
         sendsSeveralAtOnce |= row > 0 && records.invoked(row - 1) == event.index();

@@ -17,8 +17,8 @@ final class SendIndexer {
     private final PartitionIds partitionIds;
     private final ValueIds values;
     private final Transactions transactions;
-    private Acks claimedAcks = Acks.NONE;
-    private boolean idempotenceClaimed;
+    private Acks assumedAcks = Acks.NONE;
+    private boolean idempotenceAssumed;
     private boolean any;
     private long acknowledged;
 
@@ -33,11 +33,12 @@ final class SendIndexer {
         this.transactions = transactions;
     }
 
-    /** A setting that the header claims replaces a weaker setting in an event, but not a stronger one. */
+    /** A setting that the header assumes replaces a weaker setting in an event, but not a stronger one. */
     void header(HistoryHeader header) {
-        claimedAcks = header.claim().hasSetting("acks") ? header.judgedBy().acks() : Acks.NONE;
-        idempotenceClaimed =
-                header.claim().hasSetting("idempotence") && header.judgedBy().idempotence();
+        assumedAcks =
+                header.requirements().hasSetting("acks") ? header.judgedBy().acks() : Acks.NONE;
+        idempotenceAssumed = header.requirements().hasSetting("idempotence")
+                && header.judgedBy().idempotence();
     }
 
     void invoked(Event event, OpenOperation operation) {
@@ -56,7 +57,7 @@ final class SendIndexer {
             operation.note(event.sendPartition(i), Records.NONE, Records.NONE);
             return;
         }
-        int row = partition.invoked(event, i, transaction, claimedAcks, idempotenceClaimed);
+        int row = partition.invoked(event, i, transaction, assumedAcks, idempotenceAssumed);
         if (row == Records.NONE) {
             throw new MalformedEventException("value " + values.text(event.sendValue(i)) + " was sent to "
                     + partition.name() + " before; values must be unique per partition");

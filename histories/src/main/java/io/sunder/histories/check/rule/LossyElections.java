@@ -184,13 +184,13 @@ public final class LossyElections {
     }
 
     /**
-     * Returns the faults that requested an unclean election. They justify nothing if the history claims that there is
+     * Returns the faults that requested an unclean election. They justify nothing if it is assumed that there is
      * none.
      */
     private Stream<RecordedFault> requests() {
-        boolean claimed = history.claim().forbidsUncleanElections();
+        boolean ruledOut = history.requirements().forbidsUncleanElections();
         return nodes.faults().stream()
-                .filter(fault -> !claimed && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
+                .filter(fault -> !ruledOut && fault.effects().on(timeline.name(), Effect.UNCLEAN_ELECTION));
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.sunder.histories.history.read;
 
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Compression.Decompressed;
 import io.sunder.histories.history.Compression.PeekStream;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.Rows.RowFeed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,14 +28,15 @@ public final class HistorySource {
     private final String name;
     private final Optional<Path> file;
     private final Optional<InputStream> stream;
-    private final Claim claim;
+    private final Requirements requirements;
 
     private HistorySource(String where, String name, Optional<Path> file, Optional<InputStream> stream) {
-        this(where, name, file, stream, Claim.NONE);
+        this(where, name, file, stream, Requirements.DEFAULT);
     }
 
-    private HistorySource(String where, String name, Optional<Path> file, Optional<InputStream> stream, Claim claim) {
-        this.claim = claim;
+    private HistorySource(
+            String where, String name, Optional<Path> file, Optional<InputStream> stream, Requirements requirements) {
+        this.requirements = requirements;
         this.where = where;
         this.name = name;
         this.file = file;
@@ -61,17 +62,17 @@ public final class HistorySource {
     /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */
     public HistorySource copiedTo(Path copy) throws IOException {
         Files.copy(stream.orElseThrow(), copy, StandardCopyOption.REPLACE_EXISTING);
-        return new HistorySource(where, name, Optional.of(copy), Optional.empty(), claim);
+        return new HistorySource(where, name, Optional.of(copy), Optional.empty(), requirements);
     }
 
-    /** Returns this source, to be checked against a claim in addition to that of its header. */
-    public HistorySource claiming(Claim more) {
-        return new HistorySource(where, name, file, stream, claim.and(more));
+    /** Returns this source, to be checked against requirements in addition to those of its header. */
+    public HistorySource requiring(Requirements more) {
+        return new HistorySource(where, name, file, stream, requirements.and(more));
     }
 
-    /** Returns what {@link #claiming} has added. */
-    public Claim claim() {
-        return claim;
+    /** Returns what {@link #requiring} has added. */
+    public Requirements requirements() {
+        return requirements;
     }
 
     /** Returns the name for messages: the file path as given, or {@code standard input}. */

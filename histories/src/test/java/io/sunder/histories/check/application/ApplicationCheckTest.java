@@ -8,6 +8,7 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.ApplicationEvent.CatchUp;
 import io.sunder.histories.history.event.ApplicationResult;
 import io.sunder.histories.history.read.HistorySource;
@@ -250,7 +251,7 @@ class ApplicationCheckTest {
         Path file = ApplicationRun.of("").write(directory, output(10, 12));
         Path slice = directory.resolve("slice.jsonl");
 
-        Slicer.cut(file, new FindingChoice.Named(AnomalyKind.LOST_RESULT, 1), slice);
+        Slicer.cut(file, Requirements.DEFAULT, new FindingChoice.Named(AnomalyKind.LOST_RESULT, 1), slice);
 
         List<Findings> violations = HistoryCheck.check(slice).violations();
         assertTrue(violations.size() == 1 && violations.get(0).kind() == AnomalyKind.LOST_RESULT, violations::toString);

@@ -11,6 +11,7 @@ import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.TraceBuilder;
@@ -255,6 +256,7 @@ class InvariantCheckTest extends TracedRun {
                 Slicer.SliceException.class,
                 () -> Slicer.cut(
                         write(),
+                        Requirements.DEFAULT,
                         new FindingChoice.Named(AnomalyKind.PREMATURE_COMMIT, 1),
                         directory.resolve("s.jsonl")));
         assertTrue(e.getMessage().contains("no protocol trace"));

@@ -34,12 +34,12 @@ import tools.jackson.databind.node.ObjectNode;
 class WrongTypesTest {
     private static final String HEADER = """
             {'format':'sunder-history/1','run':'r','seed':1,'target':'t','started':'2027-01-31T05:40:00Z','slice':{},\
-            'contract':{'acks':'all','retries':true,'retention-ms':5},'claim':{'guarantees':['order']},\
+            'contract':{'acks':'all','retries':true,'retention-ms':5},'require':['order'],'assume':{'acks':'all'},\
             'topics':[{'name':'a','partitions':1,'replication-factor':3,'contract':{'min-insync-replicas':1}}],\
             'expect':{'min-acknowledged':1,'max-stall-ms':5,'final-read':false,'sends':true},\
             'application':{'reads':['a'],'outputs':[{'name':'n','writes':['b'],'order':'none','identical-duplicates':true}]},\
             'tested':{'sunder':'s','broker':{'name':'k','version':'v'},'client':{'built-in':true},'defects':['d'],\
-            'claims':{'acks':'all'},'settings':{'broker':{'x.y':{'value':'v','default':'d','in-scenario':true}}}}}""";
+            'require':['order'],'settings':{'broker':{'x.y':{'value':'v','default':'d','in-scenario':true}}}}}""";
 
     private static final String OPERATIONS = """
             'send','value':[['send','a-0',1]],'producer':1

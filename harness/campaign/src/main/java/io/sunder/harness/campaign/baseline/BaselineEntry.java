@@ -96,6 +96,7 @@ public record BaselineEntry(
                         signatures.get(0).error(),
                         Optional.of(scenario)
                                 .filter(name -> !signatures.get(0).hasCause()
+                                        || signatures.get(0).isAllowedBySettings()
                                         || signatures.get(0).application().isPresent()),
                         signatures.get(0).bugs().stream().findFirst(),
                         signatures.get(0).application()))

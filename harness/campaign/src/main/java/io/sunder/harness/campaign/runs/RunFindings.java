@@ -169,7 +169,6 @@ public record RunFindings(
                         node.optional("error").map(JsonNode::asString),
                         strings(node.path("bugs")).toList(),
                         node.optional("application").map(JsonNode::asString)),
-                node.path("claimed").asBoolean(false),
                 counts,
                 node.optional("ticket").map(JsonNode::asString));
     }
@@ -197,9 +196,7 @@ public record RunFindings(
                     .forEach(bug -> node.withArrayProperty("bugs").add(bug));
             group.signature().application().ifPresent(name -> node.put("application", name));
             group.counts().forEach(node.putObject("partitions")::put);
-            if (group.claimed()) {
-                node.put("claimed", true);
-            }
+
             group.ticket().ifPresent(ticket -> node.put("ticket", ticket));
             attribution(group)
                     .ifPresent(found -> node.put("comparison", found.kind().json())

@@ -167,7 +167,7 @@ public record RunSummary(
         Stream<String> found = verdict.leading().stream()
                 .flatMap(any -> Stream.concat(
                         Stream.of(verdict.guarantees().headline()),
-                        verdict.reasons().stream().limit(1)));
+                        Stream.concat(verdict.reasons().stream().limit(1), verdict.responsibility().stream())));
         Stream<String> doubts = verdict.unknownMessages().stream()
                 .filter(any -> verdict.violations().isEmpty());
         return Stream.concat(found, doubts).collect(Collectors.joining("; "));

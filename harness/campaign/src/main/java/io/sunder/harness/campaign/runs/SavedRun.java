@@ -20,6 +20,7 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.IoReason;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.AnomalySelector.OfGuarantee;
 import io.sunder.histories.verdict.Findings;
@@ -212,11 +213,17 @@ public record SavedRun(
                 .toList();
     }
 
-    /** Returns what another run must show to reproduce a guarantee or an anomaly of this run. */
+    /**
+     * Returns what another run must show to reproduce a guarantee or an anomaly of this run. A loss that the settings allow
+     * does not reproduce one that they forbid.
+     */
     public Symptom symptom(AnomalySelector selector) {
-        return selector instanceof AnomalyKind kind
+        Symptom symptom = selector instanceof AnomalyKind kind
                 ? Symptom.of(kind)
                 : Symptom.of(selector.guarantee(), verdict.guarantees());
+        boolean forbidden = verdict.breaches(selector).stream()
+                .anyMatch(found -> found.classByContract() == AnomalyClass.VIOLATION);
+        return forbidden ? symptom.forbiddenBySettings() : symptom;
     }
 
     /**

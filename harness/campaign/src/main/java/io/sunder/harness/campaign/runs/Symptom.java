@@ -92,6 +92,12 @@ public final class Symptom {
         return new Symptom(description, test.and(result -> signatures(result).noneMatch(otherCause)));
     }
 
+    /** Returns this symptom, but not shown by a result whose settings allow all of its violations. */
+    Symptom forbiddenBySettings() {
+        return new Symptom(
+                description, test.and(result -> !signatures(result).allMatch(Signature::isAllowedBySettings)));
+    }
+
     private static Stream<Signature> signatures(RunSummary result) {
         return result.findings().groups().stream().map(ViolationGroup::signature);
     }

@@ -56,10 +56,11 @@ final class RemovableSettings {
     }
 
     /**
-     * Returns whether the checks follow the settings. A claim or a fixed limit would condemn what a default permits.
+     * Returns whether the checks follow the settings. An assumed setting or a fixed limit would condemn what a default permits.
      */
     static boolean canBeRemoved(Scenario scenario) {
-        return scenario.claim().isEmpty() && scenario.limits().maxUnavailable().isEmpty();
+        return scenario.requirements().assumed().isEmpty()
+                && scenario.limits().maxUnavailable().isEmpty();
     }
 
     /** Returns each setting as the change that adds it to a scenario. Related settings are next to each other. */

@@ -13,6 +13,7 @@ import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.SliceException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ public final class ShrinkDirectory {
     public static Path writeSlice(Path run, AnomalySelector kind, Path slice) {
         Path complete = RunDirectory.of(run).history();
         try {
-            Slicer.cut(complete, new FindingChoice.Named(kind, 1), slice);
+            Slicer.cut(complete, Requirements.DEFAULT, new FindingChoice.Named(kind, 1), slice);
             return slice;
         } catch (SliceException e) {
             return complete;

@@ -199,7 +199,7 @@ public record CampaignReport(
         return Printable.lines(String.join("\n  ", lines), false);
     }
 
-    /** Returns lines with the programs, planted defects, claims and effective settings that were tested. */
+    /** Returns lines with the programs, planted defects, requirements and effective settings that were tested. */
     public List<String> tested() {
         return TestedSummary.of(results).programs();
     }

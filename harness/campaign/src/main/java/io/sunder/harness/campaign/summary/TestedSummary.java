@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * What a set of runs tested. The template {@code campaign.html} reads the components.
  *
- * @param programs one line for each combination of broker, client, planted defects and claims, and then for each
+ * @param programs one line for each combination of broker, client, planted defects and requirements, and then for each
  *     combination of effective settings
  * @param settings one line for each setting that differs from Kafka's defaults
  * @param warnings one line for each way in which runs may differ from their scenarios
@@ -90,7 +90,7 @@ public record TestedSummary(List<String> programs, List<String> settings, List<S
                 : String.join(", ", scenarios.subList(0, MAX_NAMED_SCENARIOS)) + " and " + more + " more";
     }
 
-    /** Returns one line for each change of a program, a planted defect or a claim, with the affected scenarios. */
+    /** Returns one line for each change of a program, a planted defect or a requirement, with the affected scenarios. */
     static List<String> differences(List<RunSummary> earlier, List<RunSummary> now) {
         Map<String, List<String>> scenariosByChange = new LinkedHashMap<>();
         for (ScenarioResults row : ScenarioResults.of(now)) {

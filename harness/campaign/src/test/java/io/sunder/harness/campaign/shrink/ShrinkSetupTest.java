@@ -121,7 +121,7 @@ class ShrinkSetupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"claim: {acks: all}", "max-unavailable: 3s"})
+    @ValueSource(strings = {"contract: {acks: all}", "max-unavailable: 3s"})
     void settingsStayIfTheChecksDoNotFollowThem(String key) throws InterruptedException {
         assertThat(shrink(ORIGINAL + key, scenario -> FOUND).decisions())
                 .noneMatch(decision -> decision.step().equals("settings"));

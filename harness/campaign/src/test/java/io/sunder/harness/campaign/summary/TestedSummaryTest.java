@@ -70,7 +70,7 @@ class TestedSummaryTest {
                         CampaignHtml.of(report, CampaignTrend.EMPTY),
                         Files.readString(stepSummary)))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("kafka 4.3.1", "KIP-101", "sarama 1.62", "claims acks", "Sunder 7.7.7")
+                        .contains("kafka 4.3.1", "KIP-101", "sarama 1.62", "requires acks", "Sunder 7.7.7")
                         .contains(
                                 "replication factor 3, minimum ISR 1 or 2",
                                 "off; smallest ISR at an acknowledgement: 1")

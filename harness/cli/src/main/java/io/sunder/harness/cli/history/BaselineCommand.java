@@ -15,6 +15,7 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.Printable;
@@ -72,9 +73,13 @@ public final class BaselineCommand implements Runnable {
         @Mixin
         private StoreOption store = new StoreOption();
 
+        @Mixin
+        private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+
         private ExaminedRun examine() {
             Path history = store.history(name);
-            CheckedHistory checked = HistoryCheck.examine(history);
+            CheckedHistory checked =
+                    HistoryCheck.examine(HistorySource.of(history).requiring(requirements.requirements()));
             String scenario = checked.history()
                     .header()
                     .map(HistoryHeader::run)

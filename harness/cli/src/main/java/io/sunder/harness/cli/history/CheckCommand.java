@@ -49,7 +49,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "",
             "Examples:",
             "  sunder check latest --verbose",
-            "  sunder check latest --claim durability",
+            "  sunder check latest --require contract",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
             "",
@@ -82,7 +82,7 @@ public final class CheckCommand implements Callable<Integer> {
     private boolean multiPass;
 
     @Mixin
-    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
 
     @Mixin
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
@@ -135,7 +135,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
     private int check(Path file, String name) throws InterruptedException {
-        HistorySource source = StoreOption.source(file).claiming(claim.claim());
+        HistorySource source = StoreOption.source(file).requiring(requirements.requirements());
         try {
             Verdict verdict = verdict(source);
             print(verdict, name);

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
@@ -52,6 +53,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Mixin
     private StoreOption store = new StoreOption();
+
+    @Mixin
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
 
     @Option(
             names = "--partition",
@@ -106,7 +110,8 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         Query query = UsageException.wrapInvalid(this::query);
         try {
-            Explanation explanation = Explainer.explain(store.history(history), query, messages());
+            Explanation explanation =
+                    Explainer.explain(store.history(history), requirements.requirements(), query, messages());
             if (json) {
                 System.out.println(explanation.toJson());
             } else {

@@ -13,6 +13,7 @@ import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.runner.ReportFile;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Files;
@@ -68,11 +69,11 @@ public final class ReportCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "The file to write (default: report.html in the run directory, or HISTORY.html; for logs alone, broker-logs.html; with --claim, HISTORY.claim.html).")
+                    "The file to write (default: report.html in the run directory, or HISTORY.html; for logs alone, broker-logs.html; with --require or --contract, HISTORY.require.html).")
     private Optional<Path> output = Optional.empty();
 
     @Mixin
-    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
 
     @Override
     public Integer call() {
@@ -81,15 +82,17 @@ public final class ReportCommand implements Callable<Integer> {
             return reportLogs(Stream.concat(Stream.of(history), logs.stream()).toList());
         }
         // The report of a run stays that of its own verdict.
-        Path usual = claim.claim().isEmpty() ? ReportFile.of(history) : Path.of(history + ".claim.html");
-        System.out.println(ReportFile.write(history, claim.claim(), logs, output.orElse(usual)));
+        Path usual = requirements.requirements().equals(Requirements.DEFAULT)
+                ? ReportFile.of(history)
+                : Path.of(history + ".require.html");
+        System.out.println(ReportFile.write(history, requirements.requirements(), logs, output.orElse(usual)));
         return ExitCode.VALID;
     }
 
     private int reportLogs(List<Path> files) {
         Path target = output.orElse(Path.of("broker-logs.html"));
-        if (!claim.claim().isEmpty()) {
-            throw new UsageException("--claim needs a history, but " + name + " is a broker's log");
+        if (!requirements.requirements().equals(Requirements.DEFAULT)) {
+            throw new UsageException("--require and --contract need a history, but " + name + " is a broker's log");
         } else if (Files.isRegularFile(target) && files.stream().anyMatch(file -> isSameFile(file, target))) {
             throw new UsageException(target + " is one of the logs; choose another file with -o");
         }

@@ -47,6 +47,9 @@ final class SliceCommand implements Callable<Integer> {
     @Mixin
     private StoreOption store = new StoreOption();
 
+    @Mixin
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+
     @Option(names = "--event", paramLabel = "N", description = "The index of an event that a finding cites.")
     private Optional<Long> event = Optional.empty();
 
@@ -66,7 +69,7 @@ final class SliceCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory("sunder-slice");
         Path slice = directory.resolve(isStandard() ? "slice.jsonl" : String.valueOf(output.file.getFileName()));
         try {
-            HistorySlice cut = Slicer.cut(store.history(history), choice, slice);
+            HistorySlice cut = Slicer.cut(store.history(history), requirements.requirements(), choice, slice);
             OutputFile.copy(slice, output.file);
             System.err.print(describe(cut));
             return ExitCode.VALID;

@@ -107,7 +107,7 @@ public final class ScenarioOverrides {
     private Optional<Duration> nemesisInterval = Optional.empty();
 
     @Mixin
-    private SharedOptions.ClaimOption claim = new SharedOptions.ClaimOption();
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
 
     @Mixin
     public TrustOption trust = new TrustOption();
@@ -152,7 +152,7 @@ public final class ScenarioOverrides {
 
     /** Applies all options other than the cluster options. */
     public Scenario applyTo(Scenario scenario) {
-        Scenario changed = changed(scenario).claiming(claim.claim());
+        Scenario changed = changed(scenario).requiring(requirements.requirements());
         printWarnings(changed);
         return adapt
                 ? UsageException.wrapInvalid(

@@ -4,11 +4,12 @@ import io.sunder.harness.campaign.HuntProvider;
 import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.baseline.BaselineFile;
+import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.extension.BundledExtensions.Term;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.runtime.ClusterRuntime;
-import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.Requirements;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,18 +121,27 @@ public final class SharedOptions {
         public Path file = OutputFile.STANDARD;
     }
 
-    /** The option {@code --claim}. */
-    public static final class ClaimOption {
+    /** The options {@code --require} and {@code --contract}. */
+    public static final class RequirementOptions {
         @Option(
-                names = "--claim",
-                paramLabel = "CLAIM",
+                names = "--require",
+                paramLabel = "GUARANTEE",
                 split = ",",
-                description = "A guarantee that must hold whatever the settings and faults permit, such as durability,"
-                        + " or a setting that the checks assume, such as acks=all; separated by commas.")
+                description =
+                        "A guarantee that must hold whatever the settings allow, such as no-duplicates; separated by commas."
+                                + " By default no record may be lost, and no consumer may go back; 'contract' removes that default.")
         private List<String> words = new ArrayList<>();
 
-        public Claim claim() {
-            return UsageException.wrapInvalid(() -> Claim.parse(words));
+        @Option(
+                names = "--contract",
+                paramLabel = "SETTING=VALUE",
+                split = ",",
+                description =
+                        "A setting that the checks assume, such as acks=all or min.insync.replicas=2; separated by commas.")
+        private List<NameValue> settings = new ArrayList<>();
+
+        public Requirements requirements() {
+            return UsageException.wrapInvalid(() -> Requirements.parse(words, NameValue.map(settings)));
         }
     }
 }

@@ -58,7 +58,7 @@ public final class RunHeader {
                 scenario.seed(),
                 scenario.target(),
                 common,
-                scenario.claim(),
+                scenario.requirements(),
                 contracts.topics().stream()
                         .map(topic -> new HeaderTopic(
                                 topic.name(),

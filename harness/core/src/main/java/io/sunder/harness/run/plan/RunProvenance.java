@@ -82,7 +82,7 @@ public final class RunProvenance {
                 client(client, hello),
                 client.equals(Workload.CLIENT.defaultValue()),
                 plantedDefects(settings),
-                scenario.claim().words(),
+                scenario.requirements().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
                 !settings.runtime().hasRealNodes(),
                 Stream.concat(nodes.warnings().stream(), untestedClients(settings).stream())

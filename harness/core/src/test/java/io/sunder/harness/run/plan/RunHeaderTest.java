@@ -17,6 +17,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Lifetimes;
+import io.sunder.histories.history.Requirements;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -71,12 +72,12 @@ class RunHeaderTest {
         assertEquals(Acks.LEADER, header.contract().acks());
         assertFalse(header.contract().idempotence(), "acks=1 silently disables idempotence");
         assertEquals(2, header.contract().minInsyncReplicas());
-        assertTrue(header.claim().isEmpty());
+        assertEquals(Requirements.DEFAULT, header.requirements());
     }
 
     @Test
-    void aClaimReplacesOnlyTheFieldsThatItNames() {
-        HistoryHeader header = header("workload: {producer: {acks: 1}}\nclaim: {acks: all, min-insync-replicas: 3}");
+    void anAssumedContractReplacesOnlyTheFieldsThatItNames() {
+        HistoryHeader header = header("workload: {producer: {acks: 1}}\ncontract: {acks: all, min-insync-replicas: 3}");
 
         assertEquals(Acks.ALL, header.judgedBy().acks());
         assertEquals(3, header.judgedBy().minInsyncReplicas());
@@ -84,8 +85,8 @@ class RunHeaderTest {
     }
 
     @Test
-    void rejectsAnInvalidClaim() {
-        ScenarioException error = assertThrows(ScenarioException.class, () -> header("claim: {acks: most}"));
+    void rejectsAnInvalidAssumedSetting() {
+        ScenarioException error = assertThrows(ScenarioException.class, () -> header("contract: {acks: most}"));
 
         assertTrue(error.getMessage().contains("acks must be one of 0, 1, all"), error.getMessage());
     }
@@ -104,10 +105,10 @@ class RunHeaderTest {
     }
 
     @Test
-    void aClaimAppliesToEveryTopic() {
+    void anAssumedSettingAppliesToEveryTopic() {
         HistoryHeader header = header("""
                 topics: [{name: a, config: {min.insync.replicas: 2}}, {name: b, config: {cleanup.policy: compact}}]
-                claim: {min-insync-replicas: 2}
+                contract: {min-insync-replicas: 2}
                 """);
         assertEquals(1, header.contract("b-0").minInsyncReplicas());
         assertEquals(2, header.judgedBy("b-0").minInsyncReplicas());

@@ -38,15 +38,15 @@ class RunProvenanceTest {
     }
 
     @Test
-    void namesVersionsDefectsAndClaims() {
+    void namesVersionsDefectsAndRequirements() {
         assertThat(provenance("").describe()).startsWith("broker kafka 4.4.0; client kafka-clients 4.4.0; Sunder ");
         assertThat(provenance("""
                         target: target-broker
                         properties: {sunder.defect: "KIP-101, KIP-279"}
-                        claim: {acks: all}
+                        contract: {acks: all}
                         workload: {client: "java:3.9.1"}
                         """).describe())
-                .contains("; planted defects KIP-101, KIP-279; client kafka-clients 3.9.1; claims acks=all;");
+                .contains("; planted defects KIP-101, KIP-279; client kafka-clients 3.9.1; requires acks=all;");
     }
 
     @Test

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  sunder assess kafka.yaml topics.yaml producer.properties",
-            "  sunder assess compose.yaml --require leader-crash,zone-failure",
+            "  sunder assess compose.yaml --must-survive leader-crash,zone-failure",
             "",
             "Exit code: 1 if a required failure lost acknowledged records, or Kafka broke a guarantee; else 255 after a",
             "harness error; else 2 if a failure was not run or is unknown, or a required one may lose records; else 0."
@@ -59,7 +59,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
     private List<Path> files = new ArrayList<>();
 
     @Option(
-            names = "--require",
+            names = "--must-survive",
             paramLabel = "FAILURE",
             split = ",",
             description =

@@ -40,7 +40,7 @@ public final class Assessment {
     /**
      * How to assess.
      *
-     * @param required the names of the failures that must be survived; if empty, those that claim durability
+     * @param required the names of the failures that must be survived; if empty, those that require durability
      * @param runtime must name a runtime
      * @param directory receives the scenarios, the runs and the summaries, in place of those of an earlier assessment
      */

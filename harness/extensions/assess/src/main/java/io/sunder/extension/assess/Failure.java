@@ -6,8 +6,8 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,16 +73,16 @@ public record Failure(Scenario written) {
         }
         boolean replacesRequired = standard().stream()
                 .anyMatch(other -> other.name().equals(scenario.name()) && other.isRequiredByDefault());
-        return new Failure(replacesRequired ? scenario.claiming(Claim.parse(List.of("durability"))) : scenario);
+        return new Failure(replacesRequired ? scenario.requiring(Requirements.parse(List.of("durability"))) : scenario);
     }
 
     public String name() {
         return written.name();
     }
 
-    /** Returns whether it must be survived unless the user names others. Its file then claims durability. */
+    /** Returns whether it must be survived unless the user names others. Its file then requires durability. */
     public boolean isRequiredByDefault() {
-        return written.claim().has(Guarantee.DURABILITY);
+        return written.requirements().has(Guarantee.DURABILITY);
     }
 
     /** Returns the outage after which a well-configured cluster serves again; empty if it has to wait for the heal. */

@@ -1,6 +1,6 @@
 name: controller-crash
 about: The active controller's process is killed.
-claim: [durability]
+require: [durability]
 max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s

@@ -1,7 +1,7 @@
 name: coordinator-crash
 about: The broker that coordinates the consumer group is killed.
 workload: {name: group}
-claim: [durability]
+require: [durability]
 max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s

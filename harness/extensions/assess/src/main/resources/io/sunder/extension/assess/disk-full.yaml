@@ -1,6 +1,6 @@
 name: disk-full
 about: The leader's disk fills up. It is freed later, and the broker restarts.
-claim: [durability]
+require: [durability]
 max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s

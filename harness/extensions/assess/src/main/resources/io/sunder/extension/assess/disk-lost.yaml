@@ -1,6 +1,6 @@
 name: disk-lost
 about: The leader's disk fails, and the broker returns with an empty one.
-claim: [durability]
+require: [durability]
 max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s

@@ -1,6 +1,6 @@
 name: leader-crash
 about: The leader's process is killed while its last records are on their way to the followers.
-claim: [durability]
+require: [durability]
 max-unavailable: 20s
 time-limit: 2m
 after-last-heal: 5s

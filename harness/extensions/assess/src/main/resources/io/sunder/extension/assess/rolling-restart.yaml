@@ -1,6 +1,6 @@
 name: rolling-restart
 about: All nodes are restarted one by one, each after the previous one has caught up.
-claim: [durability]
+require: [durability]
 time-limit: 10m
 after-last-heal: 5s
 faults:

@@ -27,7 +27,7 @@ import io.sunder.harness.run.Validation;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.Limits;
-import io.sunder.histories.history.Claim;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
@@ -352,7 +352,7 @@ final class EpisodeGenerator implements Episodes {
                 episode.workload(),
                 limits(plan.features()),
                 seed,
-                Claim.NONE,
+                Requirements.CONTRACT,
                 faults,
                 Optional.empty(),
                 ExpectedVerdict.VALID);

@@ -24,6 +24,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.ApplicationContract.ProcessingGuarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.time.Clock;
@@ -244,7 +245,7 @@ final class ScenarioEpisodes implements Episodes {
                 base.workload(),
                 base.limits().endingAfterLastHeal(LOAD_AFTER_LAST_HEAL),
                 seed,
-                base.claim(),
+                base.requirements().and(Requirements.CONTRACT),
                 Stream.of(cluster, instances, threads)
                         .flatMap(sequence -> sequence.faults.stream())
                         .toList(),

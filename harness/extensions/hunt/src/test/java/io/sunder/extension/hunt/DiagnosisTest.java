@@ -119,7 +119,7 @@ class DiagnosisTest {
                 verdict.events(),
                 verdict.operations(),
                 verdict.contract(),
-                verdict.claim(),
+                verdict.requirements(),
                 verdict.topicContracts(),
                 verdict.findings(),
                 verdict.findings(),

@@ -20,6 +20,7 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
+import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.ScenarioException;
@@ -232,10 +233,11 @@ class ReferenceCampaignTest {
     }
 
     @Test
-    void aLossThatTheContractForbidsIsNotOneThatOnlyAClaimForbids() throws Exception {
+    void aLossThatTheContractForbidsIsNotOneThatOnlyTheRequirementsForbid() throws Exception {
         ViolationGroup forbidden = in("orders-0", LOST_WRITE, 3);
-        ViolationGroup claimed = new ViolationGroup(forbidden.signature(), true, forbidden.counts(), Optional.empty());
-        expect(run(always(claimed, forbidden), always(claimed)), Result.FAILED, "regression: lost-write in orders");
+        ViolationGroup allowed =
+                new ViolationGroup(new Signature(LOST_WRITE, Set.of(Fact.ALLOWED_BY_SETTINGS)), forbidden.counts());
+        expect(run(always(allowed, forbidden), always(allowed)), Result.FAILED, "regression: lost-write in orders");
     }
 
     @Test

@@ -146,7 +146,7 @@ class PrivilegesTest {
                 "kafka",
                 "targetBroker",
                 "toxiproxy");
-        List<String> neverExecuted = List.of("name", "about", "claim", "features", "text");
+        List<String> neverExecuted = List.of("name", "about", "require", "contract", "features", "text");
         List<String> neverReadFromAFile = List.of("store", "jvmOptions");
         assertThat(Stream.concat(fields, settings))
                 .isNotEmpty()

@@ -7,8 +7,8 @@ import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Claim;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -115,7 +115,7 @@ public final class ConfigurationFiles {
                 written.workload(),
                 written.limits(),
                 written.seed(),
-                Claim.NONE,
+                Requirements.CONTRACT,
                 List.of(),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
@@ -129,7 +129,7 @@ public final class ConfigurationFiles {
         }
         Notes notes = new Notes();
         if (!scenario.equals(written)) {
-            notes.ignored("faults, claim, expect", "the scenario gives only the configuration");
+            notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
         return new Configuration(
                 scenario.withTarget(target.orElse(written.target())), false, false, Map.of(), notes.list());

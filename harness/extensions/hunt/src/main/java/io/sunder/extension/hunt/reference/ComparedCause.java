@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
  * @param origin the known bug, the mechanism or the error of the violations; or else the first invariant that was
  *     broken in their partition; or else the most severe anomaly there
  * @param topic the topic, or the role of a node
- * @param claimed whether only a claim forbids the violations
+ * @param onlyRequired whether only the requirements forbid the violations
  */
-record ComparedCause(String origin, String topic, boolean claimed) {
+record ComparedCause(String origin, String topic, boolean onlyRequired) {
 
     /**
      * Returns the cause of the violations of a group in one of its partitions.
@@ -28,7 +28,8 @@ record ComparedCause(String origin, String topic, boolean claimed) {
         List<ViolationGroup> related = all.stream()
                 .filter(other -> other.counts().containsKey(partition)
                         && other.signature().bugs().isEmpty())
-                .filter(other -> other.claimed() == group.claimed())
+                .filter(other -> other.signature().isAllowedBySettings()
+                        == group.signature().isAllowedBySettings())
                 .toList();
         Signature origin = FindingCause.origin(group, related).signature();
         return new ComparedCause(
@@ -36,12 +37,12 @@ record ComparedCause(String origin, String topic, boolean claimed) {
                         ? origin.describeFacts()
                         : Finding.unified(origin.anomaly()).json(),
                 topicName.apply(PartitionName.topicOf(partition)),
-                group.claimed());
+                group.signature().isAllowedBySettings());
     }
 
     /** Returns a text such as {@code premature-commit in orders}. */
     @Override
     public String toString() {
-        return origin + " in " + topic + (claimed ? ", against a claim" : "");
+        return origin + " in " + topic + (onlyRequired ? ", against a required guarantee" : "");
     }
 }
