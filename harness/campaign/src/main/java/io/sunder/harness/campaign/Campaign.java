@@ -2,6 +2,7 @@ package io.sunder.harness.campaign;
 
 import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -11,7 +12,6 @@ import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignPlan;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
 import io.sunder.harness.decision.Result;
@@ -57,7 +57,7 @@ public final class Campaign {
     private boolean keepAll;
     private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
     private Optional<Path> compareWith = Optional.empty();
-    private List<String> runOptions = List.of();
+
     private Consumer<ClusterRuntime> preparation = runtime -> {};
     private RunConfigurer configurer = (source, text, store) -> new RunSettings(
             ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
@@ -146,14 +146,9 @@ public final class Campaign {
         return this;
     }
 
-    /**
-     * Changes how scenarios are run.
-     *
-     * @param runOptions the equivalent arguments of {@code sunder run}, for the commands in the summaries
-     */
-    public Campaign configure(RunConfigurer configurer, List<String> runOptions) {
+    /** Changes how scenarios are run. */
+    public Campaign configure(RunConfigurer configurer) {
         this.configurer = configurer;
-        this.runOptions = List.copyOf(runOptions);
         return this;
     }
 
@@ -171,9 +166,9 @@ public final class Campaign {
      */
     public CampaignReport run(ParallelRunner runner, ResultListener listener) throws InterruptedException {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
-        List<PlanEntry> entries = seeds.map(scenarios::entries).orElseGet(scenarios::entries);
+        List<RunKey> entries = seeds.map(scenarios::entries).orElseGet(scenarios::entries);
         String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
-        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.settings(), runOptions);
+        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities());
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");
@@ -223,7 +218,7 @@ public final class Campaign {
         }
     }
 
-    private static String listSeeds(List<PlanEntry> entries) {
+    private static String listSeeds(List<RunKey> entries) {
         return entries.stream()
                 .map(entry -> Long.toString(entry.seed()))
                 .distinct()
@@ -265,7 +260,7 @@ public final class Campaign {
     private Optional<String> checkReuse(CampaignSources scenarios, CampaignPlan plan, ResultFile file) {
         List<RunSummary> done =
                 file.latest().stream().filter(RunSummary::hasVerdict).toList();
-        Set<RunKey> planned = plan.entries().stream().map(PlanEntry::key).collect(Collectors.toSet());
+        Set<RunKey> planned = Set.copyOf(plan.entries());
         String programs = done.stream()
                 .filter(result -> result.against(baseline).result() == Result.PASSED && planned.contains(result.key()))
                 .map(result -> result.key().scenario())
@@ -289,14 +284,14 @@ public final class Campaign {
     }
 
     private void prepare(CampaignDirectory directory, CampaignPlan all, Optional<EarlierCampaign> previous) {
-        SettingsFile settings = new SettingsFile(path);
-        directory.runs().requireOwnership(directory.results().exists() || settings.exists());
+        JobFile identities = new JobFile(path);
+        directory.runs().requireOwnership(directory.results().exists() || identities.exists());
         if (fresh) {
             directory.results().clear();
             CampaignTrend.read(path).closed().write(path);
         }
         if (!directory.results().exists()) {
-            settings.clear();
+            identities.clear();
         }
         directory.register(new ShardFile(shard, all, Optional.empty(), false), ", or start again with --fresh");
         previous.ifPresent(

@@ -8,12 +8,10 @@ import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignPlan;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Connects a campaign with its {@link ReferenceBuild}. Thread-safe. */
 final class CampaignComparison implements ComparedJob {
@@ -33,7 +31,7 @@ final class CampaignComparison implements ComparedJob {
             ResultFile results,
             ResultListener listener) {
         this.sources = sources;
-        this.planned = plan.entries().stream().map(PlanEntry::key).collect(Collectors.toSet());
+        this.planned = Set.copyOf(plan.entries());
         this.shard = shard;
         this.baseline = baseline;
         this.results = results;
@@ -53,8 +51,8 @@ final class CampaignComparison implements ComparedJob {
 
     @Override
     public Optional<RunSettings> recreate(Origin origin) {
-        return sources.settings().keySet().stream()
-                .map(name -> sources.plan(new PlanEntry(name, origin.seed(), name)))
+        return sources.names().stream()
+                .map(name -> sources.plan(new RunKey(name, origin.seed())))
                 .filter(run -> origin(run).equals(origin))
                 .map(PlannedRun::settings)
                 .findFirst();

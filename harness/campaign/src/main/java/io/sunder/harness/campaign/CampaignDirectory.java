@@ -1,6 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.runs.DirectoryLock;
+import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.summary.CampaignHtml;
@@ -10,6 +11,7 @@ import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The locked directory of a campaign, hunt or merge, with its results, runs, settings and summaries. */
@@ -45,24 +47,23 @@ public final class CampaignDirectory implements AutoCloseable {
     }
 
     /**
-     * Records the settings and the shard of the work that starts or resumes here.
+     * Records the identity and the shard of the work that starts or resumes here.
      *
      * @param advice appended to the message of the exception
      * @throws UsageException if the directory has results of other settings or of another shard
      */
     public void register(ShardFile work, String advice) {
-        SettingsFile settings = new SettingsFile(path);
-        Optional<String> conflict = settings.conflict(work.plan().settings())
-                .filter(difference -> results.exists())
-                .or(() -> settings.missingFor(results.latest()))
-                .or(() -> ShardFile.read(path)
-                        .filter(earlier -> results.exists() && !earlier.shard().equals(work.shard()))
-                        .map(earlier -> "they belong to shard " + earlier.shard() + ", not " + work.shard()));
-        if (conflict.isPresent()) {
-            throw new UsageException(path + " has results of other settings: " + conflict.get()
-                    + ". Choose another directory with --folder" + advice);
+        String remedy = "Choose another directory with --folder" + advice;
+        Optional<WorkShard> earlier = ShardFile.read(path).map(ShardFile::shard);
+        if (results.exists() && !earlier.orElse(work.shard()).equals(work.shard())) {
+            throw new UsageException(path + " has results of other settings: they belong to shard "
+                    + earlier.orElseThrow() + ", not " + work.shard() + ". " + remedy);
         }
-        settings.add(work.plan().settings());
+        List<String> withResults = results.latest().stream()
+                .map(result -> result.key().scenario())
+                .distinct()
+                .toList();
+        new JobFile(path).register(work.plan().identities(), withResults, remedy);
         work.write(path);
     }
 

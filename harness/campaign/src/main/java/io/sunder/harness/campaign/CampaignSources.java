@@ -3,9 +3,10 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.Campaign.RunConfigurer;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.TestedBuild;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
@@ -15,11 +16,13 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,11 +31,10 @@ final class CampaignSources {
     private final RunConfigurer configurer;
     private final Path store;
     private final Optional<ReferenceBuild> reference;
-    private final Map<String, Source> byName = new LinkedHashMap<>();
+    private final Map<String, RunSettings> byName = new LinkedHashMap<>();
+    private final Map<String, String> locations = new HashMap<>();
     private final List<ScenarioException> problems = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
-
-    private record Source(String location, String text, RunSettings settings) {}
 
     /**
      * Reads and validates all scenarios.
@@ -56,19 +58,19 @@ final class CampaignSources {
     }
 
     /** Returns every scenario with every seed, ordered by seed, so that a short budget reaches all scenarios. */
-    List<PlanEntry> entries(Seeds seeds) {
-        List<PlanEntry> entries = new ArrayList<>();
+    List<RunKey> entries(Seeds seeds) {
+        List<RunKey> entries = new ArrayList<>();
         for (long seed : seeds.values()) {
-            byName.forEach((name, source) -> entries.add(new PlanEntry(name, seed, source.location)));
+            names().forEach(name -> entries.add(new RunKey(name, seed)));
         }
         return entries;
     }
 
     /** Returns every scenario once, with its own seed. */
-    List<PlanEntry> entries() {
+    List<RunKey> entries() {
         return byName.entrySet().stream()
-                .map(named -> new PlanEntry(
-                        named.getKey(), named.getValue().settings.scenario().seed(), named.getValue().location))
+                .map(named ->
+                        new RunKey(named.getKey(), named.getValue().scenario().seed()))
                 .toList();
     }
 
@@ -77,23 +79,23 @@ final class CampaignSources {
         return List.copyOf(skipped);
     }
 
-    /** Returns the {@linkplain SettingsFile#describe description of the settings} by scenario name. */
-    Map<String, String> settings() {
-        Map<String, String> settings = new LinkedHashMap<>();
-        byName.forEach((name, source) -> settings.put(
-                name,
-                SettingsFile.describe(
-                                source.settings.scenario(),
-                                source.settings.runtime(),
-                                source.settings.images(),
-                                source.text)
-                        + reference.map(other -> ", " + other.describe()).orElse("")));
-        return settings;
+    Set<String> names() {
+        return byName.keySet();
     }
 
-    /** Returns the programs of a scenario that can change without a change of its {@link #settings}. */
+    /** Returns the identity of each scenario's runs by its name. */
+    Map<String, JobIdentity> identities() {
+        Map<String, JobIdentity> identities = new LinkedHashMap<>();
+        byName.forEach((name, settings) -> {
+            JobIdentity own = JobIdentity.of(settings);
+            identities.put(name, reference.map(other -> other.addTo(own)).orElse(own));
+        });
+        return identities;
+    }
+
+    /** Returns the programs of a scenario that can change without a change of its {@link JobIdentity}. */
     List<String> unidentifiedPrograms(String scenario) {
-        RunSettings settings = Objects.requireNonNull(byName.get(scenario)).settings;
+        RunSettings settings = Objects.requireNonNull(byName.get(scenario));
         List<String> programs =
                 new ArrayList<>(TestedBuild.of(settings.scenario()).unidentified());
         boolean isRelease = Target.parse(settings.scenario().target()) instanceof ApacheKafka.Release
@@ -107,7 +109,6 @@ final class CampaignSources {
     /** Returns the runtimes that have to start nodes. */
     Stream<ClusterRuntime> runtimes() {
         return byName.values().stream()
-                .map(Source::settings)
                 .filter(settings -> settings.scenario().startsNodes())
                 .map(RunSettings::runtime)
                 .distinct();
@@ -115,15 +116,15 @@ final class CampaignSources {
 
     Stream<Target> targets() {
         return byName.values().stream()
-                .map(source -> Target.parse(source.settings.scenario().target()))
+                .map(settings -> Target.parse(settings.scenario().target()))
                 .distinct();
     }
 
-    PlannedRun plan(PlanEntry planned) {
-        RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario())).settings;
+    PlannedRun plan(RunKey planned) {
+        RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario()));
         Scenario seeded = settings.scenario().withSeed(planned.seed());
         String text = "# as run by: sunder run, in a campaign\n" + settings.text();
-        return new PlannedRun(planned.key(), settings.withScenario(seeded, text));
+        return new PlannedRun(planned, settings.withScenario(seeded, text));
     }
 
     private void collectProblem(Runnable step) {
@@ -155,10 +156,11 @@ final class CampaignSources {
             Validation.require(settings);
         }
         String name = settings.scenario().name();
-        Source first = byName.putIfAbsent(name, new Source(location, text, settings));
+        String first = locations.putIfAbsent(name, location);
         if (first != null) {
             throw new ScenarioException(
-                    location, "a second scenario with the name '" + name + "'; the first is " + first.location);
+                    location, "a second scenario with the name '" + name + "'; the first is " + first);
         }
+        byName.put(name, settings);
     }
 }

@@ -1,6 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignPlan;
@@ -27,10 +28,10 @@ record EarlierCampaign(Path directory, List<RunSummary> results, List<String> di
                 directory,
                 file.latest().stream()
                         .filter(result ->
-                                plan.settings().containsKey(result.key().scenario()))
+                                plan.identities().containsKey(result.key().scenario()))
                         .map(result -> result.against(baseline))
                         .toList(),
-                new SettingsFile(directory).differences(plan.settings()),
+                JobFile.differences(new JobFile(directory).read(), plan.identities()),
                 CampaignTrend.read(directory));
     }
 

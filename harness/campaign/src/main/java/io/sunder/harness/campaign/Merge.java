@@ -1,6 +1,8 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JobFile;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
@@ -80,8 +82,8 @@ public final class Merge {
     }
 
     private static Optional<String> mismatch(ShardFile one, ShardFile other) {
-        Map<String, String> settings = one.plan().settings();
-        Map<String, String> otherSettings = other.plan().settings();
+        Map<String, JobIdentity> settings = one.plan().identities();
+        Map<String, JobIdentity> otherSettings = other.plan().identities();
         if (one.shard().count() != other.shard().count() || one.shard().equals(other.shard())) {
             return Optional.of("they are the shards " + one.shard() + " and " + other.shard());
         }
@@ -92,7 +94,7 @@ public final class Merge {
             return Optional.of("they have the seeds " + one.plan().seeds() + " and "
                     + other.plan().seeds());
         }
-        return SettingsFile.conflict(settings, otherSettings);
+        return JobFile.differences(settings, otherSettings).stream().findFirst().map("they have "::concat);
     }
 
     /** Returns whether a merge wrote this directory. */
@@ -189,8 +191,6 @@ public final class Merge {
                 .thenComparing(result -> result.result() == Result.FAILED));
         runs.unlink();
         directory.results().write(all);
-        SettingsFile settings = new SettingsFile(path);
-        settings.clear();
-        settings.add(plan().settings());
+        new JobFile(path).write(plan().identities());
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunSummary;
@@ -9,8 +10,8 @@ import io.sunder.harness.run.plan.RunSettings;
 
 /** A second build of the broker, with which a campaign compares its new findings. */
 public interface ReferenceBuild {
-    /** Describes this reference for the settings that must not change when work is resumed or merged. */
-    String describe();
+    /** Returns the identity of a job that compares its findings with this reference. */
+    JobIdentity addTo(JobIdentity job);
 
     /**
      * Throws a {@link UsageException} if a run tests the reference itself, so that every finding would be pre-existing.

@@ -1,6 +1,6 @@
 package io.sunder.harness.campaign;
 
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.campaign.runs.RunKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -43,11 +43,11 @@ public record WorkShard(int number, int count) {
      * Returns this shard's entries in their original order. Entries are assigned round-robin after sorting by scenario.
      * In seed order, with as many scenarios as shards, one shard would get all runs of the slowest scenario.
      */
-    public List<PlanEntry> of(List<PlanEntry> all) {
-        List<PlanEntry> sorted = all.stream()
-                .sorted(Comparator.comparing(PlanEntry::scenario).thenComparingLong(PlanEntry::seed))
+    public List<RunKey> of(List<RunKey> all) {
+        List<RunKey> sorted = all.stream()
+                .sorted(Comparator.comparing(RunKey::scenario).thenComparingLong(RunKey::seed))
                 .toList();
-        Set<PlanEntry> assigned = IntStream.iterate(number - 1, i -> i < sorted.size(), i -> i + count)
+        Set<RunKey> assigned = IntStream.iterate(number - 1, i -> i < sorted.size(), i -> i + count)
                 .mapToObj(sorted::get)
                 .collect(Collectors.toSet());
         return all.stream().filter(assigned::contains).toList();

@@ -14,7 +14,6 @@ import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
 import java.nio.file.Files;
@@ -26,8 +25,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -113,7 +110,7 @@ final class CampaignRun {
                 .baseline(known)
                 .fresh(own.fresh.enabled)
                 .keep(own.keepAll, UsageException.requireAtLeast(0, "--keep-nodes", own.runsWithNodes))
-                .configure(this::settings, sharedOptions(command, own));
+                .configure(this::settings);
         own.seeds.ifPresent(campaign::seeds);
         own.reference.read().ifPresent(campaign::reference);
         own.compare.directory.ifPresent(campaign::compareWith);
@@ -157,18 +154,5 @@ final class CampaignRun {
         } catch (IllegalArgumentException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }
-    }
-
-    /** Returns the options that a single run needs to repeat a run of the campaign, with their values and without secrets. */
-    static List<String> sharedOptions(CommandSpec command, Options own) {
-        return command.commandLine().getParseResult().matchedOptions().stream()
-                // A repeated option is matched once per occurrence, each time with all of its values.
-                .distinct()
-                .filter(option -> !option.inherited() && !own.optionsIn(command).contains(option))
-                .filter(option -> !Set.of("--seed", "--store").contains(option.longestName()))
-                .filter(option -> !VerbosityOptions.NAMES.contains(option.longestName()))
-                .flatMap(option -> option.originalStringValues().stream()
-                        .flatMap(value -> Stream.of(option.names()[0], SecretSettings.masked(value))))
-                .toList();
     }
 }

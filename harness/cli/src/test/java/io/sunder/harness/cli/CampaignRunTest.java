@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 class CampaignRunTest {
 
@@ -71,31 +69,6 @@ class CampaignRunTest {
         Path file = Files.createFile(folder.resolve("file"));
         RunException error = assertThrows(RunException.class, () -> DirectoryLock.acquire(file));
         assertEquals(file + " cannot be used: " + IoReason.of((IOException) error.getCause()), error.getMessage());
-    }
-
-    @Test
-    void theCommandThatRepeatsACaseHasTheOptionsSharedWithRun() {
-        CommandLine sunder = Main.commandLine();
-        sunder.parseArgs(
-                "run",
-                "quickstart",
-                "--seeds",
-                "1..9",
-                "--jobs",
-                "2",
-                "--debug",
-                "--nemesis=kill,stop",
-                "--property",
-                "a=1",
-                "--property",
-                "ssl.key.password=hunter2",
-                "--runtime",
-                "docker");
-        CommandSpec run = sunder.getSubcommands().get("run").getCommandSpec();
-        assertEquals(
-                "--nemesis kill,stop --property a=1 --property ssl.key.password=[hidden] --runtime docker",
-                String.join(" ", CampaignRun.sharedOptions(run, (CampaignRun.Options)
-                        run.mixins().get("campaign").userObject())));
     }
 
     @Test

@@ -33,7 +33,7 @@ class DamagedStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lock", "shard.json", "settings.tsv", "results.jsonl"})
+    @ValueSource(strings = {"lock", "shard.json", "job.json", "results.jsonl"})
     void aNamedPipeIsNotOpened(String name) throws IOException, InterruptedException {
         Invocation.of(directory, CAMPAIGN).expect(ExitCode.UNKNOWN);
         DamagedFiles.expectPipeIsNotOpened(directory, name, CAMPAIGN);

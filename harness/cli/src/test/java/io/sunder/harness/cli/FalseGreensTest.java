@@ -95,11 +95,11 @@ class FalseGreensTest {
     void resultsWithoutSettingsAreRefused(boolean deleted) throws IOException {
         campaign("--seeds 1 --target target-broker").expect(ExitCode.UNKNOWN);
         pass("c", "a", 1);
-        write("c/settings.tsv", "");
+        write("c/job.json", "{\"jobs\": {}}");
         if (deleted) {
-            Files.delete(directory.resolve("c/settings.tsv"));
+            Files.delete(directory.resolve("c/job.json"));
         }
-        campaign("--seeds 1 --target target-broker --defect KIP-101").expect(ExitCode.USAGE, "settings.tsv");
+        campaign("--seeds 1 --target target-broker --defect KIP-101").expect(ExitCode.USAGE, "job.json");
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.Percentile;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,8 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes a {@link Scenario} as YAML. {@link ScenarioFile} reads it back as an equal scenario, except that secrets are
@@ -31,21 +32,46 @@ public final class ScenarioWriter {
         return textWithSecrets(scenario.withoutSecrets());
     }
 
-    /** Returns a text for checksums. It omits the directory of an application, which may differ between machines. */
-    public static String portableText(Scenario scenario) {
-        String text = text(scenario);
-        return scenario.workload()
+    /**
+     * Returns what a scenario tests, including its secrets, by paths such as {@code workload.rate}. A value that is not
+     * a scalar is JSON. Omits the description, the seed and the target, and also the directory of an application, which
+     * may differ between machines.
+     */
+    public static Map<String, String> settings(Scenario scenario) {
+        Map<String, Object> entries = entries(scenario, faults(scenario));
+        entries.keySet().removeAll(List.of("about", "seed", "target"));
+        Map<String, String> settings = new TreeMap<>();
+        entries.forEach((key, value) -> {
+            if (value instanceof Map<?, ?> mapping) {
+                mapping.forEach((name, inner) -> settings.put(key + "." + name, json(inner)));
+            } else {
+                settings.put(key, json(value));
+            }
+        });
+        scenario.workload()
                 .application()
-                .map(application -> text.replace(application.directory().toString(), ""))
-                .orElse(text);
+                .map(application -> application.directory().toString())
+                .ifPresent(directory -> settings.replaceAll((path, value) -> value.replace(directory, "")));
+        return settings;
+    }
+
+    private static String json(Object value) {
+        return value instanceof String text
+                ? text
+                : JsonMapper.shared()
+                        .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                        .writeValueAsString(value);
     }
 
     /** Returns the YAML including secrets, for immediate use. It must never be written to a file. */
     public static String textWithSecrets(Scenario scenario) {
-        List<Map<String, Object>> faults = new ArrayList<>();
-        scenario.faults()
-                .forEach(fault -> faults.add(fault.yaml(scenario.limits().time())));
-        return yaml(entries(scenario, faults));
+        return yaml(entries(scenario, faults(scenario)));
+    }
+
+    private static List<Map<String, Object>> faults(Scenario scenario) {
+        return scenario.faults().stream()
+                .map(fault -> fault.yaml(scenario.limits().time()))
+                .toList();
     }
 
     /** Returns the masked YAML with other faults (see {@link FaultSpec#yaml}), followed by {@code more} entries. */

@@ -58,6 +58,12 @@ public final class HtmlTemplates {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
+    /** Returns a path as a shell word that a command does not mistake for an option or a file of arguments. */
+    public static String shellWord(Path path) {
+        String text = path.toString();
+        return shellQuote(text.startsWith("-") || text.startsWith("@") ? "./" + text : text);
+    }
+
     /** Quotes an argument for a shell, if necessary. */
     public static String shellQuote(String argument) {
         return argument.matches("[A-Za-z0-9_./:=,@%+-]+")

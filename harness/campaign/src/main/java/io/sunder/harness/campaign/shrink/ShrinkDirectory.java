@@ -1,10 +1,11 @@
 package io.sunder.harness.campaign.shrink;
 
+import io.sunder.harness.campaign.runs.JobFile;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.files.StateFile;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.scenario.Scenario;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
  * it cannot be written.
  */
 public final class ShrinkDirectory {
-    private static final String TASK = "task.txt";
+    private static final String JOB = "shrink";
     private static final String SCENARIO = "scenario.yaml";
     private static final String SUMMARY = "summary.md";
     private static final String HISTORY = "history.jsonl";
@@ -43,10 +45,11 @@ public final class ShrinkDirectory {
         return path;
     }
 
-    /** Returns the line that identifies the task whose results the directory has. */
-    Optional<String> task() {
-        return RunException.wrapIo(path + " cannot be used", () -> StateFile.text(path.resolve(TASK)))
-                .map(String::strip);
+    /** Returns whether a task with this identity has started in the directory. */
+    boolean belongsTo(JobIdentity task) {
+        return Optional.ofNullable(new JobFile(path).read().get(JOB))
+                .filter(earlier -> task.differencesFrom(earlier).isEmpty())
+                .isPresent();
     }
 
     /** Returns the file with the smallest scenario so far. */
@@ -62,33 +65,26 @@ public final class ShrinkDirectory {
     /**
      * Prepares the existing directory to start or resume a task.
      *
-     * @param task one line that identifies the task
      * @param fresh whether to delete earlier results first
      * @throws UsageException if the directory has the results of another task
      */
-    void open(String task, boolean fresh) {
-        Path taskFile = path.resolve(TASK);
+    void open(JobIdentity task, boolean fresh) {
+        JobFile identity = new JobFile(path);
+        ResultFile results = new ResultFile(path);
         RunStore runs = new RunStore(path);
-        runs.requireOwnership(Files.exists(taskFile));
-        RunException.wrapIo(path + " cannot be used", () -> {
-            if (fresh) {
-                new ResultFile(path).clear();
-                runs.removeAllBut(List.of());
-                for (String name : List.of(TASK, SCENARIO, SUMMARY, HISTORY)) {
-                    Files.deleteIfExists(path.resolve(name));
-                }
+        runs.requireOwnership(identity.exists());
+        if (fresh) {
+            results.clear();
+            runs.removeAllBut(List.of());
+            identity.clear();
+            for (String name : List.of(SCENARIO, SUMMARY, HISTORY)) {
+                RunException.wrapIo(path + " cannot be used", () -> Files.deleteIfExists(path.resolve(name)));
             }
-            String earlier = task().orElse(task);
-            if (!Files.exists(taskFile) && new ResultFile(path).exists()) {
-                throw new UsageException(path + " has results, but no " + TASK
-                        + "; choose another directory with --folder, or start again with --fresh");
-            }
-            if (!earlier.equals(task)) {
-                throw new UsageException(path + " has the results of another task (" + earlier
-                        + "); choose another directory with --folder, or start again with --fresh");
-            }
-        });
-        RunDirectory.write(taskFile, task + "\n");
+        }
+        identity.register(
+                Map.of(JOB, task),
+                identity.exists() || results.exists() ? List.of(JOB) : List.of(),
+                "Choose another directory with --folder, or start again with --fresh");
     }
 
     /** Writes the smallest scenario, with the lines of {@code heading} as leading comments. */

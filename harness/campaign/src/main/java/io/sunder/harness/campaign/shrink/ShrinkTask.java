@@ -2,6 +2,7 @@ package io.sunder.harness.campaign.shrink;
 
 import io.sunder.harness.campaign.runs.ConfirmationRuns;
 import io.sunder.harness.campaign.runs.DirectoryLock;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.Proportion;
@@ -9,7 +10,6 @@ import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
-import io.sunder.harness.campaign.runs.TestedBuild;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
 import io.sunder.harness.error.ScenarioException;
@@ -95,13 +95,15 @@ public record ShrinkTask(SavedRun run, AnomalySelector anomaly, boolean exact, i
 
     /** Returns whether a directory has the results of this very task. */
     public boolean hasStartedIn(ShrinkDirectory directory) {
-        return directory.task().equals(Optional.of(identity()));
+        return directory.belongsTo(identity());
     }
 
-    private String identity() {
-        return run.directory() + ", " + anomaly.json() + ", " + times + " times" + (exact ? ", exact" : "")
-                + run.runtime().qualifier().map(", "::concat).orElse("") + ", build "
-                + TestedBuild.of(original()).checksum();
+    private JobIdentity identity() {
+        return JobIdentity.of(run.plan(original(), run.directory()).settings())
+                .with("run", run.directory().toString())
+                .with("--anomaly", anomaly.json())
+                .with("--times", Integer.toString(times))
+                .with("--exact", Boolean.toString(exact));
     }
 
     /** Returns the scenario to start from. */

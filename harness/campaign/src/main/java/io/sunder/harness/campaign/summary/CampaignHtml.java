@@ -62,10 +62,10 @@ public final class CampaignHtml {
                         report.results().stream()
                                 .filter(result -> result.directory().isPresent() && result.result() == Result.PASSED)));
         model.put("comparisons", report.comparison().stream().toList());
-        // The first part of the settings is the target, which has its own column.
         List<Map<String, Object>> settings = new ArrayList<>();
-        plan.settings()
-                .forEach((name, line) -> settings.add(Map.of("scenario", name, "parts", List.of(line.split(", ", 2)))));
+        plan.identities()
+                .forEach((name, identity) -> settings.add(
+                        Map.of("scenario", name, "parts", List.of(identity.target(), identity.describe()))));
         model.put("settings", settings);
         model.put("tested", TestedSummary.of(report.results()));
         return HtmlTemplates.render("campaign", decision.label() + ": " + decision.sentence(), model);
@@ -101,6 +101,14 @@ public final class CampaignHtml {
                 .map(file -> FileLink.to(file, file.getFileName().toString()))
                 .toList();
         String tone = result.result() == Result.FAILED ? "failed" : "unknown";
-        return Map.of("result", result, "tone", tone, "command", report.plan().command(result.key()), "files", files);
+        return Map.of(
+                "result",
+                result,
+                "tone",
+                tone,
+                "command",
+                report.plan().command(result).stream().toList(),
+                "files",
+                files);
     }
 }

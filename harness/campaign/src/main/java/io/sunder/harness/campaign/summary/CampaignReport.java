@@ -5,7 +5,6 @@ import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
@@ -60,25 +59,20 @@ public record CampaignReport(
      * a reference has added count as planned runs.
      */
     public static CampaignReport of(CampaignPlan given, ResultFile file, RunStore runs) {
-        Set<RunKey> planned = Set.copyOf(given.keys());
-        Stream<PlanEntry> added = file.latest().stream()
+        Set<RunKey> planned = Set.copyOf(given.entries());
+        Stream<RunKey> added = file.latest().stream()
                 .filter(result -> !planned.contains(result.key())
                         && !result.findings().attributions().isEmpty())
-                .map(result -> new PlanEntry(
-                        result.key().scenario(),
-                        result.key().seed(),
-                        result.directory()
-                                .map(run -> run.scenario().toString())
-                                .orElse(result.key().scenario())));
+                .map(RunSummary::key);
         CampaignPlan plan =
                 given.withEntries(Stream.concat(given.entries().stream(), added).toList());
-        List<RunSummary> results = file.latest(plan.keys());
+        List<RunSummary> results = file.latest(plan.entries());
         return new CampaignReport(
                 Instant.now(),
                 plan,
                 results,
                 results.stream().collect(Collectors.toMap(RunSummary::key, runs::files)),
-                notShown(file.latest(), Set.copyOf(plan.keys())),
+                notShown(file.latest(), Set.copyOf(plan.entries())),
                 List.of(),
                 Optional.empty(),
                 Baseline.NONE,
@@ -195,7 +189,7 @@ public record CampaignReport(
         List<String> lines = new ArrayList<>(List.of("seed " + result.key().seed() + ": " + result.reason()));
         lines.addAll(result.details());
         files.getOrDefault(result.key(), List.of()).stream().findFirst().ifPresent(file -> lines.add("see: " + file));
-        lines.add("try again: " + plan.command(result.key()));
+        plan.command(result).ifPresent(command -> lines.add("try again: " + command));
         return Printable.lines(String.join("\n  ", lines), false);
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign.summary;
 
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
 import java.io.StringWriter;
@@ -60,7 +60,7 @@ public final class JUnitXml {
 
     private static void writeSuite(XMLStreamWriter xml, CampaignReport report) throws XMLStreamException {
         List<ScenarioTest> tests = report.plan().entries().stream()
-                .map(PlanEntry::scenario)
+                .map(RunKey::scenario)
                 .distinct()
                 .map(name -> ScenarioTest.of(name, report))
                 .toList();

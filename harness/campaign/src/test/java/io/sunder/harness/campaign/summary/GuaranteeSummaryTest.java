@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.decision.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,10 +37,10 @@ class GuaranteeSummaryTest {
     void aCampaignThatPassesSaysWhatWasLostAndWhatWasNotChecked() {
         ResultFile file = new ResultFile(directory);
         file.write(List.of(Results.allowedLoss("a", 1), Results.allowedLoss("a", 2)));
-        List<PlanEntry> cases = List.of(new PlanEntry("a", 1, "a"), new PlanEntry("a", 2, "a"));
+        List<RunKey> cases = List.of(new RunKey("a", 1), new RunKey("a", 2));
 
         CampaignReport report =
-                CampaignReport.of(new CampaignPlan(cases, "1..2", Map.of(), List.of()), file, new RunStore(directory));
+                CampaignReport.of(new CampaignPlan(cases, "1..2", Map.of()), file, new RunStore(directory));
 
         assertThat(report.decision().result()).isEqualTo(Result.PASSED);
         assertThat(report.decision().firstLine())

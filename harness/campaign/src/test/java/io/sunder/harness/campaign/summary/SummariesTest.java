@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.runtime.ImageSettings;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,21 +30,22 @@ import org.xml.sax.InputSource;
 class SummariesTest {
     private static final List<RunSummary> RESULTS = List.of(
             Results.valid("quickstart", 1),
-            Results.invalid("quickstart", 2),
+            Results.invalid("quickstart", 2).withRunPath("my runs/x"),
             Results.control(1, Status.INVALID),
             Results.inconclusive("quickstart", 3, Status.HARNESS_ERROR),
             Results.inconclusive("quickstart", 4, Status.UNKNOWN));
 
     private static CampaignReport report(Optional<Comparison> comparison) {
-        List<PlanEntry> cases = new ArrayList<>();
+        List<RunKey> cases = new ArrayList<>();
         for (long seed = 1; seed <= 6; seed++) {
-            cases.add(new PlanEntry("quickstart", seed, "my scenarios/quickstart.yaml"));
+            cases.add(new RunKey("quickstart", seed));
         }
-        cases.add(new PlanEntry("control", 1, "control"));
-        Map<String, String> settings = Map.of("quickstart", "kafka:4.4.0, runtime process, {a=1}", "control", "kafka");
+        cases.add(new RunKey("control", 1));
+        JobIdentity identity = new JobIdentity(
+                "kafka:4.4.0", "1", "process", "Auto", ImageSettings.none(), Map.of("properties.a", "1"), Map.of());
         return new CampaignReport(
                 Instant.parse("2026-12-04T22:00:00Z"),
-                new CampaignPlan(cases, "1..6", settings, List.of("--target", "kafka")),
+                new CampaignPlan(cases, "1..6", Map.of("quickstart", identity)),
                 RESULTS,
                 Map.of(new RunKey("quickstart", 2), List.of("runs/quickstart/x/verdict.json")),
                 List.of("not shown: 1 failed run"),
@@ -88,13 +90,13 @@ class SummariesTest {
 
     private static CampaignReport withMore() {
         CampaignReport base = report(Optional.empty());
-        List<PlanEntry> cases = new ArrayList<>(base.plan().entries());
-        cases.addAll(List.of(new PlanEntry("late", 9, "late"), new PlanEntry("unsure", 1, "unsure")));
+        List<RunKey> cases = new ArrayList<>(base.plan().entries());
+        cases.addAll(List.of(new RunKey("late", 9), new RunKey("unsure", 1)));
         List<RunSummary> results = new ArrayList<>(RESULTS);
         results.add(Results.inconclusive("unsure", 1, Status.UNKNOWN));
         return new CampaignReport(
                 base.at(),
-                new CampaignPlan(cases, "", Map.of(), List.of()),
+                new CampaignPlan(cases, "", Map.of()),
                 results,
                 base.files(),
                 List.of(),
@@ -108,7 +110,7 @@ class SummariesTest {
         for (String part : List.of(
                 "seed 2: invalid, expected valid: value 7 <lost>",
                 "fault f1 (kill broker-1)",
-                "try again: sunder run 'my scenarios/quickstart.yaml' --seed 2")) {
+                "try again: sunder replay 'my runs/x'")) {
             assertTrue(text.contains(part), text);
         }
     }
@@ -136,11 +138,13 @@ class SummariesTest {
                         + "<td class=\"n\" data-count=\"1\">1</td>".repeat(4)),
                 html);
         assertTrue(html.contains("</td><td class=\"n\">131</td>"), html);
-        assertTrue(html.contains("<td>quickstart</td><td>kafka:4.4.0</td><td>runtime process, {a=1}</td>"), html);
+        assertTrue(
+                html.contains(
+                        "<td>quickstart</td><td>kafka:4.4.0</td><td>build=1, runtime=process, link engine=Auto, properties.a=1</td>"),
+                html);
         assertTrue(html.contains("invalid, expected valid</span> lost-write 3"), html);
         assertTrue(html.contains(">2026-12-04</th>") && html.contains("1 of 4 failed"), html);
-        assertTrue(
-                html.contains("<code>sunder run 'my scenarios/quickstart.yaml' --seed 2 --target kafka</code>"), html);
+        assertTrue(html.contains("<code>sunder replay 'my runs/x' </code>"), html);
         assertTrue(html.contains("<a href=\"runs/quickstart/x/verdict.json\">verdict.json</a>"), html);
     }
 

@@ -8,7 +8,6 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.ChangedSetting;
 import io.sunder.histories.history.Provenance.Software;
@@ -59,7 +58,7 @@ class TestedSummaryTest {
                 new DurabilitySettings(List.of(3), List.of(1, 2), List.of("all"), List.of(false), Optional.of(1));
         file.add(result("calm", "4.3.1", "KIP-101")
                 .withFindings(new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE.with(effective))));
-        CampaignPlan plan = new CampaignPlan(List.of(new PlanEntry("calm", 1, "calm")), "1", Map.of(), List.of());
+        CampaignPlan plan = new CampaignPlan(List.of(new RunKey("calm", 1)), "1", Map.of());
         CampaignReport report = CampaignReport.of(plan, file, new RunStore(directory));
         Path stepSummary = directory.resolve("step.md");
 

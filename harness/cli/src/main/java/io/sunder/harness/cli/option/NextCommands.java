@@ -50,8 +50,7 @@ public final class NextCommands {
 
     /** Returns a path as a shell word that is not mistaken for an option. */
     public static String word(Path path) {
-        String text = relative(path).toString();
-        return HtmlTemplates.shellQuote(text.startsWith("-") ? "./" + text : text);
+        return HtmlTemplates.shellWord(relative(path));
     }
 
     /** Returns a path relative to the working directory, if it lies below that. */

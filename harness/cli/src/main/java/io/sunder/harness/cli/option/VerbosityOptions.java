@@ -4,14 +4,10 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Verbosity;
 import java.io.PrintStream;
-import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options {@code --verbose} and {@code --quiet} of the commands that end with a verdict. */
 public final class VerbosityOptions {
-    /** These options change only the output, so they are not among the settings of a campaign. */
-    public static final Set<String> NAMES = Set.of("--verbose", "--quiet");
-
     @Option(
             names = {"-v", "--verbose"},
             description = "Print all details before the verdict.")

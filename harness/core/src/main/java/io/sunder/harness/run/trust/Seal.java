@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -126,6 +127,28 @@ public final class Seal {
     private Path consent(Path file, String content) throws IOException {
         String name = hmac("consent " + location(file) + "\0" + workingDirectory + "\0" + content);
         return keyDirectory.get().resolve(CONSENTS).resolve(name);
+    }
+
+    /**
+     * A keyed hash of a secret. Without the key, it does not confirm a guess at the secret.
+     *
+     * @param keyId the same for all digests of one user on one machine
+     */
+    public record SecretDigest(String keyId, String value) {
+        /** Returns whether the secrets are known to differ. Digests with different keys cannot be compared. */
+        public boolean differsFrom(SecretDigest other) {
+            return keyId.equals(other.keyId) && !value.equals(other.value);
+        }
+    }
+
+    /** Returns the digest of a text that contains a secret, or empty if the key cannot be used. */
+    public Optional<SecretDigest> digest(String text) {
+        try {
+            return Optional.of(new SecretDigest(hmac("key id"), hmac("secret\0" + text)));
+        } catch (IOException | ClusterException e) {
+            LoggerFactory.getLogger(Seal.class).warn("a changed secret will not be noticed", e);
+            return Optional.empty();
+        }
     }
 
     private static List<String> saved(Path file) throws IOException {

@@ -3,9 +3,10 @@ package io.sunder.harness.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.sunder.harness.campaign.runs.JobIdentity;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
-import io.sunder.harness.runtime.ImageSettings;
-import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,20 +20,16 @@ class ApplicationIdentityTest {
     @TempDir
     Path directory;
 
-    private static String onProcesses(Scenario scenario, String text) {
-        return SettingsFile.describe(scenario, Runtimes.named("process"), ImageSettings.none(), text);
-    }
-
     @Test
     void anApplicationIsIdentifiedByItsFilesAndNotByItsDirectory() throws IOException {
-        String description = describeApplication("here", "print(1)", "a");
+        JobIdentity description = describeApplication("here", "print(1)", "a");
 
         assertEquals(description, describeApplication("there", "print(1)", "a"));
         assertNotEquals(description, describeApplication("here", "print(2)", "a"));
         assertNotEquals(description, describeApplication("here", "print(1)", "b"));
     }
 
-    private String describeApplication(String name, String code, String input) throws IOException {
+    private JobIdentity describeApplication(String name, String code, String input) throws IOException {
         String text = """
                 name: copy
                 workload: {name: application, command: python3 app.py, env: {DB_PASSWORD: hunter2}, reads: in,
@@ -42,6 +39,9 @@ class ApplicationIdentityTest {
         Files.writeString(home.resolve("app.py"), code);
         Files.writeString(home.resolve("input.txt"), input);
         Path file = Files.writeString(home.resolve("copy.yaml"), text);
-        return onProcesses(ScenarioFile.parse(file.toString(), text), text);
+        return JobIdentity.of(RuntimeChoice.NONE
+                .on(Runtimes.named("process"))
+                .settings(
+                        ScenarioFile.parse(file.toString(), text), text, directory, RunSettings.DEFAULT_READY_TIMEOUT));
     }
 }

@@ -1,12 +1,12 @@
 package io.sunder.extension.assess;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.campaign.summary.CampaignPlan;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.decision.Decision;
@@ -96,10 +96,8 @@ final class AssessmentFiles {
 
     /** Each failure is a test case, which passes unless it decides the exit code. */
     static CampaignReport asCampaign(AssessmentReport report) {
-        List<PlanEntry> entries = report.rows.stream()
-                .map(row -> new PlanEntry(
-                        row.failure().name(), report.options.seed(), row.file().toString()))
-                .toList();
+        List<RunKey> entries =
+                report.rows.stream().map(row -> row.result().key()).toList();
         List<RunSummary> results = report.rows.stream()
                 .map(row -> RunSummary.of(
                                 row.result().key(),
@@ -107,18 +105,13 @@ final class AssessmentFiles {
                                 Status.VALID,
                                 row.lost() > 0 && report.isRequired(row) ? Map.of("lost-write", row.lost()) : Map.of(),
                                 row.problem().orElse(""))
-                        .withSeconds(row.result().seconds()))
+                        .withSeconds(row.result().seconds())
+                        .withRunPath(row.result().runPath()))
                 .toList();
         RunStore store = new RunStore(report.options.directory());
         return new CampaignReport(
                 Instant.now(),
-                new CampaignPlan(
-                        entries,
-                        Long.toString(report.options.seed()),
-                        Map.of(),
-                        List.of(
-                                "--runtime",
-                                report.options.runtime().orDefault().name())),
+                new CampaignPlan(entries, Long.toString(report.options.seed()), Map.of()),
                 results,
                 report.rows.stream().map(FailureRun::result).collect(Collectors.toMap(RunSummary::key, store::files)),
                 List.of(),

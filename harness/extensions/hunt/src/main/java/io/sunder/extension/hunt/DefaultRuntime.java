@@ -1,6 +1,6 @@
 package io.sunder.extension.hunt;
 
-import io.sunder.harness.campaign.ShardFile;
+import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -46,10 +46,10 @@ public final class DefaultRuntime {
     }
 
     private static Optional<String> obstacle(HuntSettings simulated) {
-        boolean resumesOnRealNodes = ShardFile.read(simulated.directory())
-                .map(earlier -> earlier.plan().settings().get(Hunt.NAME))
-                .filter(description -> !description.contains(simulated.describeRuntime()))
-                .isPresent();
+        boolean resumesOnRealNodes = new JobFile(simulated.directory())
+                .read().values().stream()
+                        .anyMatch(earlier ->
+                                !earlier.runtime().equals(simulated.runtime().name()));
         if (resumesOnRealNodes) {
             return Optional.of("the hunt in " + simulated.directory() + " was started on real nodes");
         }

@@ -29,6 +29,9 @@ final class FindingComparison implements ComparedJob {
     private final ParallelRunner runner;
     private final Optional<ReferenceComparison> comparison;
 
+    /** Identifies the episodes, so that a hunt on a later build can draw them again. */
+    private final String episodes;
+
     /** The episodes that can be drawn again, and so can be shrunk. */
     private final Set<RunKey> drawn = ConcurrentHashMap.newKeySet();
 
@@ -39,6 +42,7 @@ final class FindingComparison implements ComparedJob {
         this.settings = settings;
         this.generator = generator;
         this.runner = runner;
+        this.episodes = settings.episodesIdentity().onAnyBuild().hash();
         this.comparison = settings.reference()
                 .map(reference -> new ReferenceComparison(
                         reference, this, hunt.results(), runner, hunt.budget(), settings.jobs()));
@@ -54,8 +58,7 @@ final class FindingComparison implements ComparedJob {
     void addEpisode(RunSummary result) {
         if (!result.findings().attributions().isEmpty()) {
             drawn.add(result.key());
-            Origin origin = new Origin(
-                    settings.describeEpisodes(), settings.seed(), result.key().seed());
+            Origin origin = new Origin(episodes, settings.seed(), result.key().seed());
             comparison.orElseThrow().add(origin, recreate(origin).orElseThrow(), result);
         }
     }
@@ -100,7 +103,7 @@ final class FindingComparison implements ComparedJob {
     public Optional<RunSettings> recreate(Origin origin) {
         try {
             return Optional.of(origin)
-                    .filter(own -> own.work().equals(settings.describeEpisodes()))
+                    .filter(own -> own.work().equals(episodes))
                     .map(own -> generator.plan(own.workSeed(), Math.toIntExact(own.seed())))
                     .map(plan -> settings.comparison(
                             generator.scenario(plan, EpisodeGenerator.DEFAULT_TOPIC, origin.seed())));

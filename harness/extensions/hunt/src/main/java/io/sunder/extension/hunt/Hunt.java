@@ -123,8 +123,8 @@ public final class Hunt implements AutoCloseable {
             throw new UsageException(path + " has files that no hunt wrote; choose another directory with --folder");
         }
         directory.runs().requireOwnership(saved.isPresent());
-        CampaignPlan plan = new CampaignPlan(
-                List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.describe()), List.of());
+        CampaignPlan plan =
+                new CampaignPlan(List.of(), Long.toString(settings.seed()), Map.of(NAME, settings.identity()));
         shardFile = new ShardFile(settings.shard().orElse(WorkShard.ALL), plan, Optional.of(settings.target()), false);
         directory.register(shardFile, "");
         directory.results().classify(settings.baseline());
@@ -242,8 +242,9 @@ public final class Hunt implements AutoCloseable {
 
     /** Writes the summaries of all invocations, and returns their report. */
     public CampaignReport summarize() throws IOException {
-        Map<String, String> description = shardFile.plan().settings();
-        CampaignReport report = state().report(settings.directory(), description, coverage, console);
+
+        CampaignReport report =
+                state().report(settings.directory(), shardFile.plan().identities(), coverage, console);
         return directory.summarize(report.withShortfalls(shortfalls()).withBaseline(settings.baseline()));
     }
 

@@ -7,23 +7,22 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.RunStore;
-import io.sunder.harness.campaign.runs.TestedBuild;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
-import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The settings of a {@link Hunt}. The constructor throws {@link UsageException} if they cannot be used.
@@ -60,6 +59,9 @@ public record HuntSettings(
         RuntimeChoice choice,
         Optional<Scenario> base,
         Optional<Reference> reference) {
+
+    /** What a hunt without a scenario applies its options to. */
+    static final String BLANK_SCENARIO = "name: " + Hunt.NAME;
 
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
@@ -129,14 +131,6 @@ public record HuntSettings(
         return choice.orDefault();
     }
 
-    /** Returns the part of the description that depends on the runtime. */
-    String describeRuntime() {
-        if (runtime().mayUseImages()) {
-            return ", in containers " + new TreeMap<>(choice.images());
-        }
-        return runtime().hasRealNodes() ? "" : ", runtime " + runtime().name();
-    }
-
     /** Returns how an episode is run. */
     RunSettings episode(Scenario scenario, List<String> jvmOptions) {
         return choice.settings(scenario, "", directory.resolve(Hunt.CLUSTERS), READY_TIMEOUT)
@@ -148,37 +142,27 @@ public record HuntSettings(
         return choice.settings(scenario, "", new RunStore(directory).root(), READY_TIMEOUT);
     }
 
-    /** Describes the settings that must not change when a hunt resumes. Omits secrets, and so the details of faults. */
-    String describe() {
-        TestedBuild build = base.map(scenario ->
-                        TestedBuild.of(scenario.withFaults(List.of()).withTarget(target)))
-                .orElseGet(() -> TestedBuild.of(Target.parse(target)));
-        return target + ", build " + build.checksum() + describeChoices()
-                + reference.map(other -> ", " + other.describe()).orElse("");
+    /** Returns what must not change when the hunt resumes. */
+    JobIdentity identity() {
+        JobIdentity own = episodesIdentity().with("--seed", Long.toString(seed));
+        return reference.map(other -> other.addTo(own)).orElse(own);
     }
 
-    /** Describes what decides the episodes, apart from the seed and the code of the build. */
-    String describeEpisodes() {
-        return target + describeChoices();
-    }
-
-    private String describeChoices() {
-        StringBuilder text = new StringBuilder(describeRuntime());
-        base.ifPresent(scenario -> text.append(", scenario ").append(fingerprint(scenario)));
-        text.append(", ").append(new TreeMap<>(SecretSettings.masked(properties)));
-        faults.stream()
-                .map(fault -> ", fault " + fault.replaceFirst("(?s):.*", ""))
-                .sorted()
-                .forEach(text::append);
-        features.required().forEach(name -> text.append(", with ").append(name));
-        features.excluded().forEach(name -> text.append(", without ").append(name));
-
-        return text.toString();
-    }
-
-    /** Identifies what the episodes keep of a scenario. */
-    private static String fingerprint(Scenario scenario) {
-        String text = ScenarioWriter.portableText(scenario.withFaults(List.of()).withoutNemesis());
-        return scenario.name() + " " + Integer.toHexString(text.hashCode());
+    /** Returns what decides the episodes and their results, apart from the seed. */
+    JobIdentity episodesIdentity() {
+        Scenario kept = base.orElseGet(() -> ScenarioFile.parse(Hunt.NAME, BLANK_SCENARIO))
+                .withTarget(target)
+                .withProperties(properties)
+                .withFaults(List.of())
+                .withoutNemesis();
+        JobIdentity identity = JobIdentity.of(episode(kept, List.of()));
+        if (base.isEmpty()) {
+            identity = identity.withOnlyProperties();
+        }
+        for (int i = 0; i < faults.size(); i++) {
+            identity = identity.with("--fault " + (i + 1), faults.get(i));
+        }
+        return identity.with("--with", new TreeSet<>(features.required()).toString())
+                .with("--without", new TreeSet<>(features.excluded()).toString());
     }
 }

@@ -2,7 +2,7 @@ package io.sunder.extension.hunt;
 
 import io.sunder.extension.hunt.coverage.Coverage;
 import io.sunder.harness.campaign.Merge;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
@@ -33,9 +33,9 @@ public final class HuntShards {
         Optional<Coverage> coverage = Coverage.merge(directory, shards)
                 ? Coverage.of(merge.hunted().orElseThrow(), directory)
                 : Optional.empty();
-        CampaignReport report = state.report(directory, merge.plan().settings(), coverage, console);
-        List<PlanEntry> entries = new ArrayList<>(report.plan().entries());
-        merge.unfinished().forEach(shard -> entries.add(new PlanEntry(Hunt.NAME, shard.episode(1), Hunt.NAME)));
+        CampaignReport report = state.report(directory, merge.plan().identities(), coverage, console);
+        List<RunKey> entries = new ArrayList<>(report.plan().entries());
+        merge.unfinished().forEach(shard -> entries.add(new RunKey(Hunt.NAME, shard.episode(1))));
         return report.withPlan(report.plan().withEntries(entries));
     }
 }

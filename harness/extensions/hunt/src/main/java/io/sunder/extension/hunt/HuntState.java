@@ -1,14 +1,15 @@
 package io.sunder.extension.hunt;
 
 import io.sunder.extension.hunt.coverage.Coverage;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.summary.CampaignPlan;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.verdict.Printable;
@@ -114,7 +115,8 @@ record HuntState(
     }
 
     /** Returns the episodes as a campaign report, with remarks on the hunt's thoroughness. Writes JaCoCo's report. */
-    CampaignReport report(Path directory, Map<String, String> settings, Optional<Coverage> coverage, Console console)
+    CampaignReport report(
+            Path directory, Map<String, JobIdentity> identities, Optional<Coverage> coverage, Console console)
             throws IOException {
         ResultFile file = new ResultFile(directory);
         List<RunSummary> results = file.latest();
@@ -148,14 +150,10 @@ record HuntState(
         findings.forEach((symptom, numbers) -> {
             String first = scenarios.getOrDefault(numbers.get(0), Hunt.NAME);
             remarks.add(Printable.line(symptom) + ", in " + numbers.size() + " of the episodes: " + first);
-            numbers.forEach(number -> scenarios.put(number, first));
         });
-        List<PlanEntry> entries = results.stream()
-                .map(result -> result.key().seed())
-                .map(number -> new PlanEntry(Hunt.NAME, number, scenarios.getOrDefault(number, Hunt.NAME)))
-                .toList();
-        String seeds = "1.." + entries.stream().mapToLong(PlanEntry::seed).reduce(episodes, Math::max);
-        return CampaignReport.of(new CampaignPlan(entries, seeds, settings, List.of()), file, new RunStore(directory))
+        List<RunKey> entries = results.stream().map(RunSummary::key).toList();
+        String seeds = "1.." + entries.stream().mapToLong(RunKey::seed).reduce(episodes, Math::max);
+        return CampaignReport.of(new CampaignPlan(entries, seeds, identities), file, new RunStore(directory))
                 .asEpisodes(executed)
                 .withRemarks(remarks)
                 .withShortfalls(shortfalls(results));

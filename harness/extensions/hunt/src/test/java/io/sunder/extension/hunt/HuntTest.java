@@ -70,6 +70,8 @@ class HuntTest {
     private ClusterRuntime runtime = Runtimes.named("process");
     private Baseline baseline = Baseline.NONE;
     private Map<String, String> properties = Map.of();
+    private List<String> faults = List.of();
+    private long seed = 1;
     private Optional<WorkShard> shard = Optional.empty();
 
     private static CheckedHistory example(String name) {
@@ -81,11 +83,11 @@ class HuntTest {
                 "target-broker",
                 List.of(),
                 properties,
-                List.of(),
+                faults,
                 features,
                 budget,
                 1,
-                1,
+                seed,
                 baseline,
                 firstOnly,
                 folder,
@@ -344,6 +346,22 @@ class HuntTest {
 
         assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
                 .hasMessageContaining("other settings");
+    }
+
+    @Test
+    void aChangedFaultOrSeedDoesNotResumeAHunt() throws IOException, InterruptedException {
+        List<String> original = List.of("delay: {from: $A, to: $B, latency: 10ms}");
+        faults = original;
+        hunt(1, scenario -> VALID);
+        Hunt.open(settings(Duration.ZERO), runs, console).close();
+
+        faults = List.of("delay: {from: $A, to: $B, latency: 5s}");
+        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
+                .hasMessageContainingAll("other settings", "10ms", "5s");
+        faults = original;
+        seed = 2;
+        assertThatThrownBy(() -> Hunt.open(settings(Duration.ZERO), runs, console))
+                .hasMessageContaining("--seed was 1 and is now 2");
     }
 
     @Test

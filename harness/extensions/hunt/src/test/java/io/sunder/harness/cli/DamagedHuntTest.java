@@ -44,7 +44,7 @@ class DamagedHuntTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lock", "hunt.json", "shard.json", "settings.tsv", "results.jsonl", "coverage.exec"})
+    @ValueSource(strings = {"lock", "hunt.json", "shard.json", "job.json", "results.jsonl", "coverage.exec"})
     void aNamedPipeIsNotOpened(String name) throws IOException, InterruptedException {
         Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
         DamagedFiles.expectPipeIsNotOpened(directory, name, HUNT);

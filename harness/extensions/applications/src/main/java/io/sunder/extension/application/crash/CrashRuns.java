@@ -19,12 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Plans the runs that add one crash to a saved run.
- *
- * @param builds identifies the code for which their results hold, as far as that is known
- */
-record CrashRuns(SavedRun run, PointSequence sequence, Path store, String builds) {
+/** Plans the runs that add one crash to a saved run. */
+record CrashRuns(SavedRun run, PointSequence sequence, Path store) {
     /** A fault begins this long before its point. Earlier points, and those as close to the end, cannot be tried. */
     static final Duration LEAD = Duration.ofMillis(1);
 
@@ -37,7 +33,7 @@ record CrashRuns(SavedRun run, PointSequence sequence, Path store, String builds
     }
 
     CrashRuns forConfirmation() {
-        return new CrashRuns(run.on(Runtimes.byDefault()), sequence, store, builds);
+        return new CrashRuns(run.on(Runtimes.byDefault()), sequence, store);
     }
 
     /** Returns whether a crash can be placed at a point. Outside a simulation, a link must see its effect. */
@@ -81,6 +77,6 @@ record CrashRuns(SavedRun run, PointSequence sequence, Path store, String builds
     }
 
     RunKey key(CrashPoint point) {
-        return new RunKey(run.runtime().name() + builds, point.number());
+        return new RunKey(run.runtime().name(), point.number());
     }
 }

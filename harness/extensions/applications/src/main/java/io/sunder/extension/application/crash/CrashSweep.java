@@ -6,6 +6,8 @@ import io.sunder.extension.simulation.runtime.SimulatedApplication;
 import io.sunder.extension.simulation.runtime.WorkerTuning;
 import io.sunder.harness.campaign.runs.ConfirmationRuns;
 import io.sunder.harness.campaign.runs.DirectoryLock;
+import io.sunder.harness.campaign.runs.JobFile;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -51,6 +53,7 @@ import org.apache.commons.io.FileUtils;
 public final class CrashSweep {
 
     private static final int CONFIRMATION_ATTEMPTS = 3;
+    private static final String JOB = "crash-points";
 
     private final SavedRun run;
     private final Application application;
@@ -95,11 +98,10 @@ public final class CrashSweep {
                         point.inSchedule() && point.millis() > CrashRuns.LEAD.toMillis() && point.millis() < lastMillis,
                 schedule::situationOf,
                 instance -> application.instances().get(instance - 1));
-        this.crashRuns = new CrashRuns(
-                run,
-                sequence,
-                new RunStore(directory).root(),
-                run.runtime().replaysExactly() ? " " + unchangedBuild(run, application) : "");
+        if (run.runtime().replaysExactly()) {
+            requireUnchangedBuild(run, application);
+        }
+        this.crashRuns = new CrashRuns(run, sequence, new RunStore(directory).root());
         this.chosen = all ? sequence.all() : sequence.choose(crashRuns.isExact());
     }
 
@@ -116,14 +118,14 @@ public final class CrashSweep {
         return new SweepSchedule(swept).mayMissCommits(applicationOf(swept), pointsOf(run));
     }
 
-    /** Returns the application's checksum. Another build may have effects for which the run has no points. */
-    private static String unchangedBuild(SavedRun run, Application application) {
-        return RunException.wrapIo(
+    /** Another build of the application may have effects for which the run has no points. */
+    private static void requireUnchangedBuild(SavedRun run, Application application) {
+        Optional<String> recorded = RunException.wrapIo(
                         SimulationRecord.FILE + " cannot be read", () -> SimulationRecord.read(run.directory()))
-                .map(saved -> saved.builds().get("application"))
-                .filter(SimulatedApplication.build(application)::equals)
-                .orElseThrow(() -> new UsageException(
-                        "the points belong to another build of the application; run the scenario again"));
+                .map(saved -> saved.builds().get("application"));
+        if (!recorded.equals(Optional.of(SimulatedApplication.build(application)))) {
+            throw new UsageException("the points belong to another build of the application; run the scenario again");
+        }
     }
 
     private static List<CrashPoint> pointsOf(RunDirectory run) {
@@ -138,6 +140,15 @@ public final class CrashSweep {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         try (lock) {
             removeEarlierSummary();
+            new JobFile(directory)
+                    .register(
+                            Map.of(
+                                    JOB,
+                                    JobIdentity.of(run.plan(run.scenario(false), directory)
+                                            .settings())),
+                            file.read().isEmpty() ? List.of() : List.of(JOB),
+                            "Name the scenario instead of the run, to start again");
+            noteEarlierResults();
             console.print("points    trying " + chosen.size() + " of "
                     + sequence.all().size() + ", and then the neighbours of unsafe ones");
             tryAll(chosen);
@@ -160,6 +171,10 @@ public final class CrashSweep {
         for (int number = 1; Files.exists(scenarioFile(number)); number++) {
             FileUtils.deleteQuietly(scenarioFile(number).toFile());
         }
+    }
+
+    /** The identity lacks the code that the command of an application loads from other files. */
+    private void noteEarlierResults() {
         if (!file.read().isEmpty()) {
             console.note(file.latest().size() + " results of an interrupted command count; name the scenario instead"
                     + " if the code has changed");

@@ -11,7 +11,6 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
-import io.sunder.harness.campaign.summary.CampaignPlan.PlanEntry;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
@@ -269,12 +268,10 @@ record SweepReport(
                     result.withKey(new RunKey(name, 1)),
                     (one, other) -> one.status() == Status.VALID || other.status() == Status.INVALID ? other : one);
         });
-        List<PlanEntry> entries = worst.keySet().stream()
-                .map(name -> new PlanEntry(name, 1, scenario))
-                .toList();
+        List<RunKey> entries = worst.values().stream().map(RunSummary::key).toList();
         return new CampaignReport(
                         Instant.now(),
-                        new CampaignPlan(entries, "1", Map.of(), List.of()),
+                        new CampaignPlan(entries, "1", Map.of()),
                         List.copyOf(worst.values()),
                         Map.of(),
                         List.of(),

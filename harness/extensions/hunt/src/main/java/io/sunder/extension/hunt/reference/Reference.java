@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.ComparedJob;
 import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -15,7 +16,6 @@ import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import java.nio.charset.StandardCharsets;
@@ -54,8 +54,12 @@ public final class Reference implements ReferenceBuild {
     }
 
     @Override
-    public String describe() {
-        return "reference " + target + " " + TestedBuild.of(target).checksum();
+    public JobIdentity addTo(JobIdentity job) {
+        return job.with("--reference", targetAndBuild());
+    }
+
+    private String targetAndBuild() {
+        return target + " " + TestedBuild.of(target).checksum();
     }
 
     @Override
@@ -119,11 +123,7 @@ public final class Reference implements ReferenceBuild {
 
     /** Identifies what the reference runs for a scenario, whatever the seed. */
     String fingerprint(RunSettings tested) {
-        RunSettings run = settings(tested);
-        return hash(ScenarioWriter.portableText(run.scenario().withSeed(0))
-                + TestedBuild.of(run.scenario()).checksum()
-                + run.runtime().name()
-                + (run.runtime().mayUseImages() ? run.images() : ""));
+        return JobIdentity.of(settings(tested)).hash();
     }
 
     /** Returns whether the runs of a scenario may count in a later job, because no program can change unnoticed. */
@@ -133,7 +133,7 @@ public final class Reference implements ReferenceBuild {
 
     /** Returns the file of the {@link ReferenceCache} for a kind of job, such as one shard of a hunt. */
     Path cacheFile(String job) {
-        return cacheDirectory.resolve(hash(describe() + job) + ".json");
+        return cacheDirectory.resolve(hash(targetAndBuild() + job) + ".json");
     }
 
     private static String hash(String text) {
