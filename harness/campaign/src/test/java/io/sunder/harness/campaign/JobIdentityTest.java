@@ -8,8 +8,8 @@ import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.trust.Seal.SecretDigest;
-import io.sunder.harness.runtime.Runtimes;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +47,8 @@ class JobIdentityTest {
             faults: [{at: 1s, kill: 1}]           | faults: [{at: 1s, kill: 2}]           | faults
             faults: [{at: 1s, pause: 1, for: 1s}] | faults: [{at: 1s, pause: 1, for: 5s}] | faults
             nemesis: {kinds: kill}                | nemesis: {kinds: pause}               | nemesis.kinds
+            require: contract                     | require: order                        | require
+            contract: {acks: 1}                   | contract: {acks: all}                 | contract.acks
             expect: valid                         | expect: unknown                       | expect
             properties: {ssl.key.password: a}     | properties: {ssl.key.password: b}     | a secret in properties.ssl.key.password
             """)

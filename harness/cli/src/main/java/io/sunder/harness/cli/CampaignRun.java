@@ -146,7 +146,7 @@ final class CampaignRun {
     }
 
     private RunSettings settings(String source, String text, Path store) {
-        Scenario scenario = options.applyTo(options.overrides.parse(source, text));
+        Scenario scenario = options.parse(source, text);
         try {
             RunSettings settings = options.runtime.settings(scenario, text, store);
             settings.cluster();

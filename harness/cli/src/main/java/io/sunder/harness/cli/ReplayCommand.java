@@ -24,6 +24,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
@@ -61,7 +62,7 @@ import picocli.CommandLine.Parameters;
             "",
             "RUN is a run directory, or its name in the store: latest, quickstart (its latest run), quickstart/2026...",
             "Exit code: that of the worst replay: 1 invalid, 255 harness error, 2 unknown or stopped, 0 valid;",
-            "           2 if an exact replay has diverged; 254 if there is no such run, or it needs --trust."
+            "           2 if an exact replay has diverged, or a fault was omitted; 254 if there is no such run, or it needs --trust."
         })
 final class ReplayCommand implements Callable<Integer> {
     @Mixin
@@ -132,7 +133,7 @@ final class ReplayCommand implements Callable<Integer> {
                                 .forEach(console::print));
             }
             saveConfirmation(saved, reproduction, console);
-            int exitCode = exitCode(reproduction, times);
+            int exitCode = ExitCode.worse(exitCode(reproduction, times), bestExitCode(saved));
             ReplayOutput.print(saved, reproduction, exitCode, console);
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
@@ -176,7 +177,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
             int exitCode = byTarget.values().stream()
                     .map(reproduction -> exitCode(reproduction, times))
-                    .reduce(ExitCode.VALID, ExitCode::worse);
+                    .reduce(bestExitCode(saved), ExitCode::worse);
             ReplayOutput.printRates(byTarget, exitCode, console);
             if (json) {
                 byTarget.forEach((target, reproduction) ->
@@ -202,6 +203,10 @@ final class ReplayCommand implements Callable<Integer> {
         } catch (SunderException e) {
             console.note("the result was not saved with the original run: " + e.getMessage());
         }
+    }
+
+    private static int bestExitCode(SavedRun saved) {
+        return saved.omitsRequiredFault() ? ExitCode.UNKNOWN : ExitCode.VALID;
     }
 
     /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
@@ -248,8 +253,9 @@ final class ReplayCommand implements Callable<Integer> {
         RuntimeOptions runtime = new RuntimeOptions();
 
         SavedRun open() {
-            SavedRun saved =
-                    SavedRun.open(run, store.directory, trust.policy()).withProperties(NameValue.map(properties));
+            Overrides overrides = Overrides.NONE.properties("--property", NameValue.map(properties));
+            SavedRun saved = SavedRun.open(run, store.directory, trust.policy(), overrides);
+            saved.schedule().concrete().requireSecrets();
             RuntimeChoice choice = runtime.choice();
             return saved.with(choice.on(choice.runtime()
                     .orElseGet(() -> Runtimes.forRepeating(

@@ -78,8 +78,8 @@ final class SingleRun {
         }
     }
 
-    /** A scenario's text, its content before the options were applied, and the run that results from both. */
-    private record ResolvedScenario(String text, Scenario asWritten, RunSettings settings) {}
+    /** A scenario's text, and the run that results from it and the options. */
+    private record ResolvedScenario(String text, RunSettings settings) {}
 
     SingleRun(CommandSpec command, String scenario, RunOptions options, Options own, VerbosityOptions verbosity) {
         this.command = command;
@@ -111,9 +111,8 @@ final class SingleRun {
     }
 
     private ResolvedScenario resolve(String text) {
-        Scenario asWritten = options.overrides.parse(scenario, text);
-        RunSettings settings = options.settings(options.applyTo(asWritten), asRun(text));
-        return new ResolvedScenario(text, asWritten, own.debug.applyTo(settings));
+        RunSettings settings = options.settings(options.parse(scenario, text), asRun(text));
+        return new ResolvedScenario(text, own.debug.applyTo(settings));
     }
 
     /** Runs the scenario now and after each save, until a signal arrives. A save does not abort the current run. */
@@ -173,9 +172,6 @@ final class SingleRun {
         RunSettings settings = resolved.settings;
         console.print("scenario  " + settings.scenario().name() + " on "
                 + settings.cluster().target() + ", seed " + settings.scenario().seed());
-        options.overrides
-                .tooLate(resolved.asWritten)
-                .forEach(fault -> console.print("skipped   " + fault.id() + ": it would start after the time limit"));
         own.debug.announce(console);
         try {
             RunResult result = new ScenarioRunner(settings, console, stop, Clock.system())

@@ -80,8 +80,8 @@ final class UpCommand implements Callable<Integer> {
         }
         program.stream().findFirst().ifPresent(this::requireExecutable);
         Scenario written = named.isEmpty()
-                ? options.overrides.parse("up", DEFAULT_SCENARIO)
-                : options.overrides.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
+                ? options.parse("up", DEFAULT_SCENARIO)
+                : options.parse(named.get(0), ScenarioLibrary.resolve(named.get(0)));
         if (written.workload().application().isPresent()) {
             throw new UsageException("the workload application starts its own instances; use 'sunder run'");
         }
@@ -89,8 +89,7 @@ final class UpCommand implements Callable<Integer> {
         Interruption stop = new Interruption();
         try (console;
                 GracefulShutdown shutdown = new GracefulShutdown(stop);
-                UpListener listener =
-                        new UpListener(options.applyTo(written), program, console, stop, Clock.system())) {
+                UpListener listener = new UpListener(written, program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
             console.print(
                     "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "

@@ -58,8 +58,8 @@ class AbruptTerminationIT {
         for (int i = 0; i < ENDS; i++) {
             String signal = SIGNALS.get(i % SIGNALS.size());
             Path place = Files.createDirectory(folder.resolve(i + "-" + signal));
-            try (SunderProcess sunder = SunderProcess.start(
-                    place, "run", "common-faults", "--target", TARGET, "--time-limit", "8s", "--rate=200")) {
+            try (SunderProcess sunder =
+                    SunderProcess.start(place, "run", scenario(), "--target", TARGET, "--rate=200")) {
                 boolean atWork = random.nextInt(4) > 0;
                 if (atWork) {
                     await().atMost(90, SECONDS)
@@ -76,6 +76,20 @@ class AbruptTerminationIT {
         assertTrue(longestUnwrittenMs <= MAX_UNWRITTEN_MS, longestUnwrittenMs + " ms were not written yet");
     }
 
+    /** Writes a scenario with one fault and a load that fills a small disk, and returns its file. */
+    private String scenario() throws IOException {
+        return Files.writeString(folder.resolve("short.yaml"), """
+                name: short
+                workload: {producers: 4, in-flight: 16, consumers: 3, end-offset-readers: 1, rate: 700, record-size: 100}
+                time-limit: 8s
+                min-acknowledged: 1000
+                faults:
+                  - {at: 3s, blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}, for: 6s}
+                """)
+                .toAbsolutePath()
+                .toString();
+    }
+
     /** Uses a private mount namespace, which requires root. */
     @ParameterizedTest
     @ValueSource(ints = {400, 600})
@@ -86,8 +100,8 @@ class AbruptTerminationIT {
         String run = "mount -t tmpfs -o size=" + kilobytes + "k none store || exit 99; \"$@\"; code=$?;"
                 + " cp store/latest/history.jsonl.zst store/latest/verdict.json kept 2>/dev/null; exit $code";
         List<String> command = new ArrayList<>(List.of("unshare", "-m", "sh", "-c", run, "sh"));
-        command.addAll(SunderProcess.command(
-                List.of("run", "common-faults", "--target", "target-broker", "--time-limit", "9s")));
+        command.addAll(
+                SunderProcess.command(List.of("run", scenario(), "--target", "target-broker", "--time-limit", "9s")));
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())

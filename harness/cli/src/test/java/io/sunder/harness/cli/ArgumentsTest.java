@@ -52,13 +52,13 @@ class ArgumentsTest {
             run --brokers 2                       | replication factor 3 needs as many brokers; there are 2
             run --log-level debug                 | --log-level needs --runtime simulation
             run --debugger 5005                   | --debugger needs --runtime simulation
-            run --brokers 0                       | --brokers must be at least 1, not 0
+            run --brokers 0                       | --brokers: scenario.brokers: 0 is out of range
             run --brokers two                     | 'two' is not an integer
-            run --rate -1                         | --rate must be at least 0, not -1
+            run --rate -1                         | --rate: scenario.workload.rate: -1 is out of range
             run --seed x                          | 'x' is not an integer
             run --seed 99999999999999999999       | '99999999999999999999' is out of range
             run --time-limit 5                    | '5' is not a duration such as 500ms, 45s or 1m30s
-            run common-faults --time-limit 2s     | too short for any of the scenario's faults
+            run common-faults --time-limit 30s    | --time-limit: does not fit the scenario
             run --target foo                      | unknown target 'foo'; expected kafka, kafka:VERSION
             run --target kafka --kafka-home /x    | cannot be combined with --kafka-home
             run --kafka-home /nowhere             | /nowhere is not a Kafka home
@@ -66,7 +66,7 @@ class ArgumentsTest {
             run --target kafka --defect KIP-101   | --defect needs --target target-broker
             run --kafka-home /x --defect KIP-101  | --defect needs --target target-broker
             run --nemesis boom                    | 'boom' is not a kind of random faults; known: kill, stop, pause
-            run --nemesis-interval 3s             | --nemesis-interval requires --nemesis
+            run --nemesis-interval 3s             | --nemesis-interval: scenario.nemesis: the key 'kinds' is missing
             run --nemesis kill --time-limit 4s    | random faults need a time limit of more than 4s, not 4s
             run --nemesis kill --nemesis-interval 3ms | must be at least 100 ms
             campaign quickstart                   | did you mean 'sunder run'?
@@ -239,11 +239,12 @@ class ArgumentsTest {
     void printsTheScenarioWithOptionsApplied() {
         Scenario printed = ScenarioFile.parse(
                 "printed",
-                sunder("run", "common-faults", "--print", "--seed=7", "--target=kafka:4.3.1", "--time-limit=30s")
+                sunder("run", "common-faults", "--print", "--seed=7", "--target=kafka:4.3.1", "--time-limit=35s")
                         .output());
 
         assertEquals(7, printed.seed());
-        assertEquals(4, printed.faults().size());
+        assertEquals(5, printed.faults().size());
+        assertEquals(35, printed.limits().time().toSeconds());
         assertEquals("kafka:4.3.1", printed.target());
         assertTrue(sunder("run", "defect-kip-101", "--print").output().contains("\n# "), "comments stay");
     }

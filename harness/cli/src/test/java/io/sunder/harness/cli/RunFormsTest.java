@@ -51,7 +51,7 @@ class RunFormsTest {
         run(arguments + " --budget 0s --folder ~c").expect(ExitCode.UNKNOWN);
 
         assertThat(ShardFile.read(directory.resolve("c")).orElseThrow().plan().entries())
-                .extracting(entry -> entry.key().toString())
+                .extracting(Object::toString)
                 .containsExactly(runs.split(", ", -1));
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 public final class ScenarioException extends SunderException {
     private static final long serialVersionUID = 1L;
 
+    private final String source;
     private final int line;
     private final int column;
     private final String path;
@@ -30,6 +31,7 @@ public final class ScenarioException extends SunderException {
     public ScenarioException(String source, int line, int column, String path, String problem) {
         super(source + (line == 0 ? "" : ":" + line + ":" + column) + ": " + (path.isEmpty() ? "" : path + ": ")
                 + problem);
+        this.source = source;
         this.line = line;
         this.column = column;
         this.path = path;
@@ -44,10 +46,16 @@ public final class ScenarioException extends SunderException {
                 .map(ScenarioException::getMessage)
                 .distinct()
                 .collect(Collectors.joining("\n        ")));
+        this.source = "";
         this.line = 0;
         this.column = 0;
         this.path = "";
         this.parts = all.toArray(ScenarioException[]::new);
+    }
+
+    /** Returns the file, scenario or option that a single error names. */
+    public String source() {
+        return source;
     }
 
     public String path() {

@@ -6,7 +6,6 @@ import io.sunder.harness.io.yaml.YamlValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,15 +27,18 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
      * @throws ScenarioException if the text is invalid
      */
     public static RecordedSchedule read(String source, String text) {
-        YamlValue root = YamlValue.parse(source, text);
+        return read(source, text, Overrides.NONE);
+    }
+
+    /** Like {@link #read(String, String)}, with overrides such as the secrets that the file omits. */
+    public static RecordedSchedule read(String source, String text, Overrides overrides) {
+        YamlValue root = overrides.applyTo(YamlValue.parse(source, text));
         YamlValue run = root.map().get("run");
         if (run == null) {
             throw root.error("the key 'run' is missing: this is not a recorded schedule that can be replayed");
         }
         return new RecordedSchedule(
-                ScenarioFile.scenario(root, UnaryOperator.identity(), false),
-                ScenarioFile.scenario(root, UnaryOperator.identity(), true),
-                run.strings());
+                ScenarioFile.scenario(root, false), ScenarioFile.scenario(root, true), run.strings());
     }
 
     /** Returns whether a valid scenario file is a recorded schedule. */
@@ -72,10 +74,5 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                         .toList()),
                 planned.withFaults(remaining),
                 run);
-    }
-
-    /** Returns a copy with additional node properties, such as the secrets that the file omits. */
-    public RecordedSchedule withProperties(Map<String, String> more) {
-        return new RecordedSchedule(concrete.withProperties(more), planned.withProperties(more), run);
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.InheritedSetting;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.cluster.ClusterSpec.FaultSupport;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.error.ClusterException;
@@ -95,15 +96,28 @@ public record Scenario(
             features = Map.copyOf(features);
         }
 
-        /** Replaces the name of a node with its id, so that {@code NAME@broker-2} equals {@code NAME@2}. */
         private static Map<String, String> withNodeIds(Map<String, String> properties) {
             Map<String, String> byId = new HashMap<>();
-            new TreeMap<>(properties).forEach((key, value) -> {
-                String[] parts = key.split("@", 2);
-                OptionalInt id = parts.length == 2 ? Node.idOf(parts[1]) : OptionalInt.empty();
-                byId.put(id.isPresent() ? parts[0] + "@" + id.getAsInt() : key, value);
-            });
+            new TreeMap<>(properties).forEach((key, value) -> byId.put(withNodeId(key), value));
             return Map.copyOf(byId);
+        }
+
+        /** Replaces the name of a node with its id, so that {@code NAME@broker-2} equals {@code NAME@2}. */
+        private static String withNodeId(String key) {
+            String[] parts = key.split("@", 2);
+            OptionalInt id = parts.length == 2 ? Node.idOf(parts[1]) : OptionalInt.empty();
+            return id.isPresent() ? parts[0] + "@" + id.getAsInt() : key;
+        }
+
+        /**
+         * Returns whether an overriding property replaces another. It does if that has its name, or if Kafka would
+         * prefer that, as it prefers {@code log.roll.ms} to {@code log.roll.hours}. Both must be for the same nodes.
+         */
+        static boolean replaces(String override, String other) {
+            String name = ClusterSpec.name(override);
+            String nodes = withNodeId(override).substring(name.length());
+            return Stream.concat(Stream.of(name), InheritedSetting.preferredTo(name).stream())
+                    .anyMatch(replaced -> (replaced + nodes).equals(withNodeId(other)));
         }
 
         /** Returns a copy with another number of controllers. */
@@ -147,9 +161,7 @@ public record Scenario(
         /** Returns a copy with additional node properties, which override those of the same name or meaning. */
         public ClusterSettings overriding(Map<String, String> overrides) {
             Map<String, String> all = new HashMap<>(properties);
-            overrides
-                    .keySet()
-                    .forEach(name -> InheritedSetting.preferredTo(name).forEach(all::remove));
+            overrides.keySet().forEach(override -> all.keySet().removeIf(name -> replaces(override, name)));
             all.putAll(withNodeIds(overrides));
             return withProperties(all);
         }
@@ -547,13 +559,6 @@ public record Scenario(
                 faults,
                 nemesis,
                 expected);
-    }
-
-    /** Returns a copy with a random nemesis in addition to the schedule. */
-    public Scenario withNemesis(NemesisSpec newNemesis) {
-        Optional<NemesisSpec> added = Optional.of(newNemesis);
-        return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, added, expected);
     }
 
     /** Returns a copy without a random nemesis. */

@@ -21,11 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,12 +63,38 @@ public final class ScenarioFile {
 
     /** Parses a scenario. {@code source} is the file name for error messages. */
     public static Scenario parse(String source, String text) {
-        return parse(source, text, UnaryOperator.identity());
+        return parse(source, text, Overrides.NONE);
     }
 
-    /** Parses a scenario with overrides of its cluster settings. Topics and faults are validated against the result. */
-    public static Scenario parse(String source, String text, UnaryOperator<ClusterSettings> overrides) {
-        return scenario(YamlValue.parse(source, text), overrides, false);
+    /**
+     * Parses a scenario after the overrides have changed it.
+     *
+     * @throws ScenarioException with all errors; it also names each override that makes a value of the file invalid
+     */
+    public static Scenario parse(String source, String text, Overrides overrides) {
+        YamlValue written = YamlValue.parse(source, text);
+        try {
+            return scenario(overrides.applyTo(written), false);
+        } catch (ScenarioException e) {
+            List<ScenarioException> errors = new ArrayList<>(e.parts());
+            for (String origin : overrides.origins()) {
+                Set<String> invalidAnyway = invalidPaths(written, overrides.without(origin));
+                if (e.parts().stream()
+                        .anyMatch(error -> error.source().equals(source) && !invalidAnyway.contains(error.path()))) {
+                    errors.add(new ScenarioException(origin, "does not fit the scenario; change one of them"));
+                }
+            }
+            throw errors.size() > e.parts().size() ? new ScenarioException(errors) : e;
+        }
+    }
+
+    private static Set<String> invalidPaths(YamlValue written, Overrides overrides) {
+        try {
+            scenario(overrides.applyTo(written), false);
+            return Set.of();
+        } catch (ScenarioException e) {
+            return e.parts().stream().map(ScenarioException::path).collect(Collectors.toSet());
+        }
     }
 
     /**
@@ -75,12 +102,12 @@ public final class ScenarioFile {
      *
      * @param asPlanned whether to read the {@code planned} form of the faults in a recorded schedule
      */
-    static Scenario scenario(YamlValue root, UnaryOperator<ClusterSettings> overrides, boolean asPlanned) {
+    static Scenario scenario(YamlValue root, boolean asPlanned) {
         ParseErrors errors = new ParseErrors();
         Entries file = ScenarioSyntax.FILE.entries(root);
         Optional.ofNullable(file.byKey().get("workload")).ifPresent(WorkloadParser::requireInstalled);
         var name = errors.read(() -> name(file.required("name")));
-        ClusterSettings cluster = overrides.apply(cluster(file, errors));
+        ClusterSettings cluster = cluster(file, errors);
         Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
         List<String> required = Optional.ofNullable(file.byKey().get("workload"))
                 .map(WorkloadParser::topicsOf)

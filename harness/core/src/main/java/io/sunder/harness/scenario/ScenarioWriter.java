@@ -7,10 +7,12 @@ import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.Percentile;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -24,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ScenarioWriter {
     private static final int WIDTH = 140;
+    private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
     private ScenarioWriter() {}
 
@@ -66,6 +69,31 @@ public final class ScenarioWriter {
     /** Returns the YAML including secrets, for immediate use. It must never be written to a file. */
     public static String textWithSecrets(Scenario scenario) {
         return yaml(entries(scenario, faults(scenario)));
+    }
+
+    /**
+     * Like {@link #textWithSecrets(Scenario)}, but the faults and their triggers refer to other partitions.
+     *
+     * @param partitions the new name of a partition, such as {@code orders-0}, by its present name
+     */
+    public static String textWithSecrets(Scenario scenario, Map<String, String> partitions) {
+        Map<String, Object> entries = entries(scenario, faults(scenario));
+        entries.computeIfPresent("faults", (key, faults) -> renamed(faults, partitions));
+        return yaml(entries);
+    }
+
+    /** A partition is a word of a scalar, as in {@code leader(orders-0)}. */
+    private static Object renamed(Object value, Map<String, String> partitions) {
+        if (value instanceof Map<?, ?> mapping) {
+            Map<Object, Object> copy = new LinkedHashMap<>();
+            mapping.forEach((key, inner) -> copy.put(renamed(key, partitions), renamed(inner, partitions)));
+            return copy;
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(item -> renamed(item, partitions)).toList();
+        } else if (value instanceof String text) {
+            return WORD.matcher(text).replaceAll(word -> partitions.getOrDefault(word.group(), word.group()));
+        }
+        return value;
     }
 
     private static List<Map<String, Object>> faults(Scenario scenario) {

@@ -62,7 +62,10 @@ public @interface SunderTest {
      */
     String[] require() default {};
 
-    /** A scenario to run in full: a file, or a name from the library. Without one, the test injects its own faults. */
+    /**
+     * A scenario to run in full: a file, or a name from the library. The other attributes override it. Without one, the
+     * test injects its own faults.
+     */
     String scenario() default "";
 
     /**

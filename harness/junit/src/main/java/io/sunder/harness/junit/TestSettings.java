@@ -2,18 +2,20 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.TopicSpec;
-import io.sunder.histories.history.Requirements;
+import io.sunder.workloads.workload.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,18 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Builds the settings of a test's run from its annotation and JUnit's configuration parameters. */
 final class TestSettings {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern INVOCATION = Pattern.compile("\\[test-template-invocation:#(\\d+)]$");
-    private static final Pattern OTHER_JAVA_CLIENT = Pattern.compile("(?m)^[^#\\n]*\\bclient\\W+java:");
     private static final int MAX_NAME_LENGTH = 100;
     private static final String OWN_TOPIC = "sunder-workload";
 
@@ -52,23 +53,26 @@ final class TestSettings {
     static RunSettings of(
             SunderTest annotation, String test, String uniqueId, Function<String, Optional<String>> parameter) {
         String text = text(annotation, test);
+        String source = annotation.scenario().isEmpty() ? "settings of " + test : annotation.scenario();
+        YamlValue written = YamlValue.parse(source, text);
+        Overrides overrides = overrides(annotation, test, parameter);
+        if (annotation.scenario().isEmpty() && written.at(List.of("name")).isEmpty()) {
+            overrides = overrides.set(test, directoryName(test), "name");
+        }
+        Scenario read = ScenarioFile.parse(source, text, overrides);
+        requireConsent(annotation, test, text, read);
         // The client process would run with this jar, and test its relocated kafka-clients instead of that version.
-        if (OTHER_JAVA_CLIENT.matcher(text).find()) {
+        if (read.workload().get(Workload.CLIENT).startsWith("java:")) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
                     + " cannot use 'client: java:VERSION'; run such a scenario with 'sunder run'");
         }
-        String source = annotation.scenario().isEmpty() ? "settings of " + test : annotation.scenario();
-        Scenario read = ScenarioFile.parse(source, text, cluster -> withBrokers(cluster, annotation.brokers()));
-        requireConsent(annotation, test, text, read);
-        String target = parameter
-                .apply("sunder.target")
-                .orElse(annotation.target().isEmpty() ? read.target() : annotation.target());
-        long first = annotation.seed() == 0 ? read.seed() : annotation.seed();
-        long seed = parameter.apply("sunder.seed").map(TestSettings::seed).orElse(first + invocation(uniqueId) - 1);
-        Scenario scenario = withClientTopics(read, annotation, has(text, "topics"))
-                .withTarget(Target.parse(target).toString())
-                .withSeed(seed)
-                .requiring(Requirements.parse(List.of(annotation.require())));
+        long seed =
+                parameter.apply("sunder.seed").map(TestSettings::seed).orElse(read.seed() + invocation(uniqueId) - 1);
+        boolean namesTopics =
+                annotation.topics().length > 0 || written.at(List.of("topics")).isPresent();
+        Scenario scenario = withClientTopics(read, annotation, namesTopics)
+                .withTarget(Target.parse(read.target()).toString())
+                .withSeed(seed);
         Map<String, String> images = new HashMap<>();
         for (String kind : List.of("kafka", "target-broker", "toxiproxy")) {
             parameter.apply("sunder.image." + kind).ifPresent(image -> images.put(kind, image));
@@ -96,8 +100,9 @@ final class TestSettings {
 
     /** A file may have been copied from a download, whereas the annotation is the test's own code. */
     private static void requireConsent(SunderTest annotation, String test, String text, Scenario read) {
-        List<Privilege> privileges =
-                annotation.scenario().isEmpty() || annotation.trust() ? List.of() : Privileges.of(read);
+        List<Privilege> privileges = annotation.scenario().isEmpty() || annotation.trust()
+                ? List.of()
+                : Privileges.ofFile(annotation.scenario(), text, read);
         if (TrustPolicy.strict().needsConsent(annotation.scenario(), text, privileges)) {
             throw new ExtensionConfigurationException("@SunderTest of " + test + ": with your rights, "
                     + annotation.scenario() + " would use:\n" + Privilege.describe(privileges)
@@ -139,11 +144,11 @@ final class TestSettings {
 
     private static String text(SunderTest annotation, String test) {
         if (annotation.scenario().isEmpty()) {
-            String settings = annotation.settings().stripIndent() + typedSettings(annotation, test);
-            // The name follows the test's own lines, so that errors in those lines keep their line numbers.
-            return settings + "\n" + (has(settings, "name") ? "" : "name: " + directoryName(test) + "\n");
+            return annotation.settings().isBlank()
+                    ? "{}"
+                    : annotation.settings().stripIndent();
         }
-        if (!(annotation.settings() + typedSettings(annotation, test)).isEmpty()) {
+        if (!annotation.settings().isEmpty()) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
                     + " has both a scenario and settings; write the settings into the scenario");
         }
@@ -157,29 +162,33 @@ final class TestSettings {
                         + String.join(", ", ScenarioLibrary.names())));
     }
 
-    private static boolean has(String settings, String key) {
-        return Pattern.compile("(?m)^" + key + " *:").matcher(settings).find();
-    }
-
-    /** Returns the attributes with Kafka's settings as lines of a scenario. */
-    private static String typedSettings(SunderTest annotation, String test) {
-        Map<String, Object> keys = new LinkedHashMap<>();
+    /** Returns what the annotation's attributes and the parameter {@code sunder.target} change in the scenario. */
+    private static Overrides overrides(
+            SunderTest annotation, String test, Function<String, Optional<String>> parameter) {
+        UnaryOperator<String> attribute = name -> "@SunderTest(" + name + ") of " + test;
+        Overrides overrides = Overrides.NONE
+                .setIfGiven(attribute.apply("brokers"), YamlMapping.unless(0, annotation.brokers()), "brokers")
+                .setIfGiven(attribute.apply("seed"), YamlMapping.unless(0L, annotation.seed()), "seed")
+                .require(attribute.apply("require"), List.of(annotation.require()))
+                .properties(attribute.apply("properties"), pairs(annotation.properties(), test));
         if (annotation.topics().length > 0) {
-            keys.put(
-                    "topics",
-                    Stream.of(annotation.topics())
-                            .map(topic -> keys(topic, test))
-                            .toList());
+            List<?> topics = Stream.of(annotation.topics())
+                    .map(topic -> keys(topic, test))
+                    .toList();
+            overrides = overrides.set(attribute.apply("topics"), topics, "topics");
         }
-        if (annotation.properties().length > 0) {
-            keys.put("properties", pairs(annotation.properties(), test));
+        for (Map.Entry<String, String> setting :
+                pairs(annotation.producer(), test).entrySet()) {
+            overrides = overrides.set(
+                    attribute.apply("producer"), setting.getValue(), "workload", "producer", setting.getKey());
         }
-        if (annotation.producer().length > 0) {
-            keys.put("workload", Map.of("producer", pairs(annotation.producer(), test)));
+        Optional<String> target = parameter.apply("sunder.target");
+        if (target.isPresent()) {
+            return overrides.target("sunder.target", target.get());
         }
-        return keys.entrySet().stream()
-                .map(key -> "\n" + key.getKey() + ": " + JsonMapper.shared().writeValueAsString(key.getValue()))
-                .collect(Collectors.joining());
+        return annotation.target().isEmpty()
+                ? overrides
+                : overrides.target(attribute.apply("target"), annotation.target());
     }
 
     private static Map<String, Object> keys(Topic topic, String test) {
@@ -188,7 +197,11 @@ final class TestSettings {
             keys = keys.with("replication-factor", topic.replicationFactor());
         }
         if (topic.replicas().length > 0) {
-            keys = keys.with("replicas", Collections.nCopies(topic.partitions(), topic.replicas()));
+            keys = keys.with(
+                    "replicas",
+                    Collections.nCopies(
+                            topic.partitions(),
+                            IntStream.of(topic.replicas()).boxed().toList()));
         }
         return (topic.config().length > 0 ? keys.with("config", pairs(topic.config(), test)) : keys).values();
     }
@@ -204,10 +217,6 @@ final class TestSettings {
             pairs.put(parts[0].strip(), parts[1].strip());
         }
         return pairs;
-    }
-
-    private static ClusterSettings withBrokers(ClusterSettings cluster, int brokers) {
-        return brokers == 0 ? cluster : cluster.withBrokers(brokers);
     }
 
     /** Returns a method's name with its enclosing classes, such as {@code OrdersTest.WithAcksOne.losesNothing}. */

@@ -9,6 +9,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
 import java.util.List;
@@ -218,6 +219,40 @@ class TestSettingsTest {
         assertEquals("2", scenario.cluster().properties().get("num.replica.fetchers"));
         assertEquals("1", scenario.workload().get(Workload.PRODUCER).get("acks"));
         assertMessage(NoPair.class, "expected NAME=VALUE");
+    }
+
+    @SunderTest(brokers = 5, properties = "log.roll.hours=1", producer = "acks=1", settings = """
+            racks: [a, b, c]
+            properties: {log.roll.ms: 500}
+            workload: {rate: 50}
+            """)
+    private static final class Overridden {}
+
+    @SunderTest(scenario = "quickstart", properties = "num.io.threads=3")
+    private static final class OverriddenScenario {}
+
+    @SunderTest(brokers = 100)
+    private static final class TooManyBrokers {}
+
+    @Test
+    void theAttributesOverrideTheScenarioAsOptionsDo() {
+        var scenario = of(Overridden.class, PLAIN, Map.of()).scenario();
+
+        assertEquals(List.of("a", "b", "c", "a", "b"), Racks.of(scenario));
+        assertEquals(
+                List.of("log.roll.hours"),
+                scenario.cluster().properties().keySet().stream()
+                        .filter(name -> name.startsWith("log."))
+                        .toList());
+        assertEquals(50, scenario.workload().get(Workload.RATE));
+        assertEquals(Map.of("acks", "1"), scenario.workload().get(Workload.PRODUCER));
+        assertEquals(
+                Map.of("num.io.threads", "3"),
+                of(OverriddenScenario.class, PLAIN, Map.of())
+                        .scenario()
+                        .cluster()
+                        .properties());
+        assertMessage(TooManyBrokers.class, "@SunderTest(brokers)");
     }
 
     @Test

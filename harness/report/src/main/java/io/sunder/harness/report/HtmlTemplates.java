@@ -58,9 +58,13 @@ public final class HtmlTemplates {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** Returns a path as a shell word that a command does not mistake for an option or a file of arguments. */
+    /**
+     * Returns a path as a shell word that is not mistaken for an option or a file of arguments. It is relative to the
+     * working directory, if it lies below that.
+     */
     public static String shellWord(Path path) {
-        String text = path.toString();
+        Path here = Path.of("").toAbsolutePath();
+        String text = (path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path).toString();
         return shellQuote(text.startsWith("-") || text.startsWith("@") ? "./" + text : text);
     }
 

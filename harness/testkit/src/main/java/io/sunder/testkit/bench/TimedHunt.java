@@ -3,6 +3,7 @@ package io.sunder.testkit.bench;
 import io.sunder.extension.hunt.Hunt;
 import io.sunder.extension.hunt.HuntSettings;
 import io.sunder.extension.hunt.feature.FeatureChoice;
+import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.JsonFile;
@@ -70,8 +71,7 @@ final class TimedHunt {
         this.cpuBudget = cpuBudget;
         this.settings = new HuntSettings(
                 defects.isEmpty() ? new MutatedKafka().target() : DefectCatalogue.targetWith(defects),
-                defects,
-                Map.of(),
+                defects.isEmpty() ? Map.of() : Map.of(BuiltInBroker.DEFECT_PROPERTY, defect),
                 List.of(),
                 FeatureChoice.RANDOM,
                 wallLimit(),

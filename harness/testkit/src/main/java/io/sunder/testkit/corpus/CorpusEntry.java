@@ -9,6 +9,7 @@ import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -55,9 +56,10 @@ public record CorpusEntry(String name, String text, Optional<String> defect) {
 
     /** Returns the planned run. Its text has no comments, so that it changes only if the run does. */
     PlannedRun plan(Path store) {
-        List<String> defects = defect.stream().toList();
-        Scenario written = ScenarioFile.parse(name, text, cluster -> DefectCatalogue.plant(cluster, defects));
-        Scenario scenario = defects.isEmpty() ? written : written.withTarget(DefectCatalogue.targetWith(defects));
+        Scenario scenario = ScenarioFile.parse(
+                name,
+                text,
+                DefectCatalogue.plant(Overrides.NONE, defect.stream().toList()));
         RunSettings settings = new RunSettings(
                 scenario,
                 ScenarioWriter.text(scenario),

@@ -9,6 +9,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Requirements;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -98,7 +98,7 @@ public final class DefectRuns {
         Scenario scenario = ScenarioFile.parse(
                         defect.scenario(),
                         text,
-                        cluster -> DefectCatalogue.plant(cluster, planted ? Set.of(defect.id()) : Set.of()))
+                        DefectCatalogue.plant(Overrides.NONE, planted ? List.of(defect.id()) : List.of()))
                 .requiring(Requirements.CONTRACT);
         String heading = planted ? "# with --defect " + defect.id() + "\n" : "";
         return new PlannedRun(key(defect, planted), settings(scenario, heading + text, planted));

@@ -13,6 +13,7 @@ import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -55,9 +56,7 @@ final class ComparedEpisodes {
 
     static Scenario mutated(Mutant mutant) {
         List<String> defects = List.of(mutant.name());
-        return ScenarioFile.parse(
-                        mutant.name(), mutant.scenarioText(), cluster -> DefectCatalogue.plant(cluster, defects))
-                .withTarget(DefectCatalogue.targetWith(defects));
+        return ScenarioFile.parse(mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects));
     }
 
     /** Simulates a scenario without the oracle's probe. */

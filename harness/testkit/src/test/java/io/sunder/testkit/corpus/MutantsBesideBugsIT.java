@@ -7,8 +7,10 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.KnownBug;
 import io.sunder.harness.diagnosis.Recognizers;
 import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;
@@ -181,8 +183,10 @@ class MutantsBesideBugsIT {
 
     private RunSummary simulate(Scenario scenario, List<Mutant> mutants) {
         List<String> names = mutants.stream().map(Mutant::name).toList();
-        RunSummary result = attribution.simulate(scenario.withTarget(new MutatedKafka().target())
-                .withCluster(DefectCatalogue.plant(scenario.cluster(), names)));
+        Overrides planted =
+                DefectCatalogue.plant(Overrides.NONE.target("the test", new MutatedKafka().target()), names);
+        RunSummary result = attribution.simulate(
+                ScenarioFile.parse(scenario.name(), ScenarioWriter.textWithSecrets(scenario), planted));
         assertThat(result.hasVerdict()).as(result.reason()).isTrue();
         return result;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -36,8 +37,7 @@ class MutantsIT {
     void itsScenarioShowsAViolationThatTheControlDoesNotHave(Mutant mutant) {
         List<String> defects = List.of(mutant.name());
         Scenario written = ScenarioFile.parse(
-                        mutant.name(), mutant.scenarioText(), cluster -> DefectCatalogue.plant(cluster, defects))
-                .withTarget(DefectCatalogue.targetWith(defects));
+                mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects));
         List<String> misses = new ArrayList<>();
         for (int i = 0; i < SEEDS; i++) {
             Scenario scenario = written.withSeed(written.seed() + i);

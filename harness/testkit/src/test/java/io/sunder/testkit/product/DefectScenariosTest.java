@@ -9,7 +9,6 @@ import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -62,14 +60,5 @@ class DefectScenariosTest {
                 .getMessage();
         assertTrue(message.contains("did you mean 'KIP-101'?"), message);
         assertThrows(ClusterException.class, () -> DefectCatalogue.parse("KIP-101\tlost-write\n"));
-    }
-
-    @Test
-    void defectsAreAddedToThoseOfTheScenario() {
-        ClusterSettings plain = new ClusterSettings(3, 1, Map.of("sunder.defect", "A, B"), Map.of());
-        assertEquals(plain, DefectCatalogue.plant(plain, Set.of()));
-        assertEquals(
-                "A,B,C",
-                DefectCatalogue.plant(plain, List.of("B", "C")).properties().get("sunder.defect"));
     }
 }

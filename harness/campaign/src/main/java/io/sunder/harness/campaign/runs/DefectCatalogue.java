@@ -4,21 +4,16 @@ import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.yaml.Suggestion;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -30,7 +25,6 @@ import java.util.zip.ZipFile;
  */
 public record DefectCatalogue(List<PlantedDefect> defects) {
     private static final String ENTRY = "io/sunder/broker/defect/defects.tsv";
-    private static final String PROPERTY = BuiltInBroker.DEFECT_PROPERTY;
 
     private static final int COLUMNS = 5;
 
@@ -165,18 +159,10 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
         }
     }
 
-    /** Returns the cluster settings with these defects added to those in their properties. */
-    public static ClusterSettings plant(ClusterSettings cluster, Collection<String> ids) {
-        if (ids.isEmpty()) {
-            return cluster;
-        }
-        Map<String, String> properties = new LinkedHashMap<>(cluster.properties());
-        Set<String> all = new LinkedHashSet<>();
-        if (properties.containsKey(PROPERTY)) {
-            all.addAll(List.of(properties.get(PROPERTY).trim().split("\\s*,\\s*", -1)));
-        }
-        all.addAll(ids);
-        properties.put(PROPERTY, String.join(",", all));
-        return cluster.withProperties(properties);
+    /** Adds the overrides that plant defects, if there are any, and select the target that has them. */
+    public static Overrides plant(Overrides others, List<String> ids) {
+        return ids.isEmpty()
+                ? others
+                : others.target("--defect", targetWith(ids)).defects("--defect", ids);
     }
 }

@@ -13,6 +13,7 @@ import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.RecordedSchedule;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -66,44 +67,34 @@ public record SavedRun(
      * @param name a run directory, or its path in the store: {@code latest}, {@code quickstart} (the latest run of that
      *     scenario) or {@code quickstart/20261202T165412.878Z}
      * @param store the directory that contains the runs
+     * @param overrides applied to the scenarios to repeat; they can supply the secrets, which were not saved
      * @throws ScenarioException if the run does not exist, cannot be repeated or is not trusted
      * @throws io.sunder.histories.history.HistoryException if its history cannot be read
      */
-    public static SavedRun open(String name, Path store, TrustPolicy trust) {
+    public static SavedRun open(String name, Path store, TrustPolicy trust, Overrides overrides) {
         RunDirectory run = find(name, store);
         String text = ScenarioFile.text(run.schedule());
         RecordedSchedule recorded = RecordedSchedule.read(run.schedule().toString(), text);
         trust.require(run.schedule().toString(), text, ScheduleFile.privileges(recorded));
         Optional<Scenario> simulated = ScheduleFile.runtime(recorded.run()).replaysExactly()
-                ? Optional.of(requestedScenario(run, trust))
+                ? Optional.of(requestedScenario(run, trust, overrides))
                 : Optional.empty();
-        return new SavedRun(run.path(), recorded, HistoryCheck.check(run.history()), simulated, false);
+        RecordedSchedule changed = RecordedSchedule.read(run.schedule().toString(), text, overrides);
+        boolean modified =
+                !changed.concrete().withoutSecrets().equals(recorded.concrete().withoutSecrets());
+        return new SavedRun(run.path(), changed, HistoryCheck.check(run.history()), simulated, modified);
     }
 
-    private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust) {
+    private static Scenario requestedScenario(RunDirectory run, TrustPolicy trust, Overrides overrides) {
+        String source = run.scenario().toString();
         String text = ScenarioFile.text(run.scenario());
-        Scenario scenario = ScenarioFile.parse(run.scenario().toString(), text);
-        trust.require(run.scenario().toString(), text, Privileges.of(scenario));
-        return scenario;
+        trust.require(source, text, Privileges.of(ScenarioFile.parse(source, text)));
+        return ScenarioFile.parse(source, text, overrides);
     }
 
     /** Opens a run that was made here or has no privileges. */
     public static SavedRun open(String name, Path store) {
-        return open(name, store, TrustPolicy.strict());
-    }
-
-    /** Returns this run with more node properties, which must include the secrets that were not saved. */
-    public SavedRun withProperties(Map<String, String> properties) {
-        RecordedSchedule changed = schedule.withProperties(properties);
-        changed.concrete().requireSecrets();
-        boolean same =
-                changed.concrete().withoutSecrets().equals(schedule.concrete().withoutSecrets());
-        return new SavedRun(
-                directory,
-                changed,
-                verdict,
-                simulated.map(scenario -> scenario.withProperties(properties)),
-                modified || !same);
+        return open(name, store, TrustPolicy.strict(), Overrides.NONE);
     }
 
     /** Returns the runtime on which the run is repeated. */
@@ -138,6 +129,13 @@ public record SavedRun(
     /** Returns the ids of the faults that the runtime cannot inject. */
     public List<String> omittedFaults() {
         return runtime().has(Capability.SIMULATED_MACHINES) ? List.of() : schedule.simulationOnlyFaults();
+    }
+
+    /** Returns whether a fault is omitted that is not optional, so that a valid replay says nothing about the run. */
+    public boolean omitsRequiredFault() {
+        List<String> omitted = omittedFaults();
+        return schedule.planned().faults().stream()
+                .anyMatch(fault -> !fault.optional() && omitted.contains(fault.id()));
     }
 
     /**

@@ -8,9 +8,10 @@ import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -66,15 +67,14 @@ final class PartitionReductions {
                         topic.replicas().isEmpty()
                                 ? List.of()
                                 : kept.stream().map(topic.replicas()::get).toList());
-        String text = ScenarioWriter.textWithSecrets(scenario.withTopics(scenario.topics().stream()
+        Map<String, String> renumbered = new HashMap<>();
+        kept.forEach(number -> renumbered.put(topic.name() + "-" + number, topic.name() + "-" + kept.indexOf(number)));
+        List<TopicSpec> topics = scenario.topics().stream()
                 .map(other -> other.equals(topic) ? smaller : other)
-                .toList()));
-        String renumbered = reference(topic, "-(\\d{1,9})").matcher(text).replaceAll(name -> {
-            int index = kept.indexOf(Integer.parseInt(name.group(1)));
-            return Matcher.quoteReplacement(index < 0 ? name.group() : topic.name() + "-" + index);
-        });
+                .toList();
+        String text = ScenarioWriter.textWithSecrets(scenario.withTopics(topics), renumbered);
         try {
-            return Optional.of(ScenarioFile.parse(scenario.name(), renumbered));
+            return Optional.of(ScenarioFile.parse(scenario.name(), text));
         } catch (ScenarioException e) {
             return Optional.empty();
         }

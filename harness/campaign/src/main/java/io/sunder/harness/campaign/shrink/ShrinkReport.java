@@ -130,7 +130,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
 
     /** Returns the command that runs a scenario with the {@code run} settings of a recorded schedule. */
     static String command(Path scenario, Map<String, String> settings) {
-        StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellWord(scenario));
+        StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellQuote(scenario.toString()));
         ClusterRuntime runtime = ScheduleFile.runtime(settings);
         if (!Runtimes.isDefault(runtime)) {
             command.append(" --runtime ").append(runtime.name());

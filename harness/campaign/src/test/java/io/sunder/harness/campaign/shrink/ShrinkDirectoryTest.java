@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.Symptom;
@@ -12,6 +13,7 @@ import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -34,27 +36,27 @@ class ShrinkDirectoryTest {
 
     @Test
     void refusesAnotherTaskUnlessItIsFresh() {
-        directory().open("run a", false);
-        directory().open("run a", false);
-        String message = assertThrows(UsageException.class, () -> directory().open("run b", false))
+        directory().open(task("run a"), false);
+        directory().open(task("run a"), false);
+        String message = assertThrows(UsageException.class, () -> directory().open(task("run b"), false))
                 .getMessage();
-        assertTrue(message.contains("(run a)"), message);
-        directory().open("run b", true);
-        directory().open("run b", false);
+        assertTrue(message.contains("was run a"), message);
+        directory().open(task("run b"), true);
+        directory().open(task("run b"), false);
     }
 
     @Test
     void neverDeletesRunsThatItDidNotCreate() throws IOException {
         Path run = Files.createDirectories(path.resolve("runs/s/20261204T220000.001Z"));
-        assertThrows(RunException.class, () -> directory().open("run a", false));
-        assertThrows(RunException.class, () -> directory().open("run a", true));
+        assertThrows(RunException.class, () -> directory().open(task("run a"), false));
+        assertThrows(RunException.class, () -> directory().open(task("run a"), true));
         assertTrue(Files.exists(run));
     }
 
     @Test
     void writesAScenarioThatCanBeRun() throws IOException {
         Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
-        directory().open("run a", false);
+        directory().open(task("run a"), false);
         directory().writeScenario(scenario, "shrunk from a\nshows lost-write");
 
         String text = Files.readString(directory().scenario());
@@ -65,7 +67,7 @@ class ShrinkDirectoryTest {
 
     @Test
     void writesAHistoryThatShowsTheAnomaly() throws IOException {
-        directory().open("run a", false);
+        directory().open(task("run a"), false);
         Path run = Files.createDirectories(path.resolve("run"));
         Path history = run.resolve("history.jsonl.zst");
         try (var out = io.sunder.histories.history.Compression.of(history).compress(Files.newOutputStream(history))) {
@@ -115,5 +117,10 @@ class ShrinkDirectoryTest {
                 ShrinkReport.command(
                         Path.of("s.yaml"),
                         Map.of("runtime", "docker", "toxiproxy", "container", "kafka", "my/kafka:7")));
+    }
+
+    private static JobIdentity task(String run) {
+        return new JobIdentity(
+                "kafka:4.4.0", "1", "process", "Auto", ImageSettings.none(), Map.of("run", run), Map.of());
     }
 }

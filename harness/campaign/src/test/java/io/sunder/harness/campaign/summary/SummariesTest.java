@@ -144,7 +144,7 @@ class SummariesTest {
                 html);
         assertTrue(html.contains("invalid, expected valid</span> lost-write 3"), html);
         assertTrue(html.contains(">2026-12-04</th>") && html.contains("1 of 4 failed"), html);
-        assertTrue(html.contains("<code>sunder replay 'my runs/x' </code>"), html);
+        assertTrue(html.contains("<code>sunder replay 'my runs/x'</code>"), html);
         assertTrue(html.contains("<a href=\"runs/quickstart/x/verdict.json\">verdict.json</a>"), html);
     }
 

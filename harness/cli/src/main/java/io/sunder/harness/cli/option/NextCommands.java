@@ -50,7 +50,7 @@ public final class NextCommands {
 
     /** Returns a path as a shell word that is not mistaken for an option. */
     public static String word(Path path) {
-        return HtmlTemplates.shellWord(relative(path));
+        return HtmlTemplates.shellWord(path);
     }
 
     /** Returns a path relative to the working directory, if it lies below that. */

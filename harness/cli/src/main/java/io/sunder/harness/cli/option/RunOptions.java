@@ -3,6 +3,7 @@ package io.sunder.harness.cli.option;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -22,9 +23,14 @@ public final class RunOptions {
     @Mixin
     public RuntimeOptions runtime = new RuntimeOptions();
 
-    /** Applies the overrides and the seed to a scenario that {@link ScenarioOverrides#parse} returned. */
-    public Scenario applyTo(Scenario scenario) {
-        return overrides.applyTo(scenario).withSeed(seed.orElse(scenario.seed()));
+    /** Returns what the options, including the seed, change in a scenario's YAML. */
+    public Overrides all() {
+        return overrides.overrides().setIfGiven("--seed", seed, "seed");
+    }
+
+    /** Like {@link ScenarioOverrides#parse}, with the seed. */
+    public Scenario parse(String source, String text) {
+        return overrides.parse(source, text, all());
     }
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */

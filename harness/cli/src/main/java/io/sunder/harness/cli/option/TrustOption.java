@@ -1,9 +1,12 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.TrustPolicy;
-import java.util.List;
+import io.sunder.harness.scenario.Overrides;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
 import picocli.CommandLine.Option;
 
 /** The option {@code --trust} of the commands that run a scenario file. */
@@ -20,14 +23,21 @@ public final class TrustOption {
         onlyInspects = true;
     }
 
-    /** See {@link TrustPolicy#require}. */
-    void require(String source, String text, List<Privilege> privileges) {
-        if (trusted || !onlyInspects) {
-            policy().require(source, text, privileges);
-        }
-    }
-
     public TrustPolicy policy() {
         return new TrustPolicy(Seal.ofThisUser(), trusted, System.err::println);
+    }
+
+    /**
+     * Parses a scenario with overrides. Consent is needed for the privileges of its file, and not for the user's own.
+     *
+     * @param source the scenario's file, or its name
+     * @throws ScenarioException if it is invalid, or lacks the user's consent
+     */
+    public Scenario parse(String source, String text, Overrides overrides) {
+        Scenario scenario = ScenarioFile.parse(source, text, overrides);
+        if (trusted || !onlyInspects) {
+            policy().require(source, text, Privileges.ofFile(source, text, scenario));
+        }
+        return scenario;
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.setup;
 
+import io.sunder.harness.cli.option.NextCommands;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.extension.BundledExtensions;
@@ -173,8 +174,9 @@ public final class InitCommand implements Runnable {
         SchemasCommand.write(file.resolveSibling(SchemasCommand.SCENARIO), ScenarioSyntax.jsonSchema());
         System.out.println(
                 application
-                        ? "next: set its command and topics, then sunder crash-points " + file + " --trust"
-                        : "next: sunder run " + file);
+                        ? "next: set its command and topics, then "
+                                + NextCommands.command("crash-points " + NextCommands.word(file) + " --trust")
+                        : "next: " + NextCommands.command("run " + NextCommands.word(file)));
     }
 
     /** Returns the name of the file if a scenario may have it. */

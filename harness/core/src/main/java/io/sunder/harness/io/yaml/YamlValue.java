@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -139,10 +140,38 @@ public final class YamlValue {
                 + node.getStartMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("");
     }
 
+    /** Returns an error at this value's position in the file, or at the origin of a value that was {@link #with set}. */
     public ScenarioException error(String problem) {
-        int line = node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
-        int column = node.getStartMark().map(mark -> mark.getColumn() + 1).orElse(0);
-        return new ScenarioException(source, line, column, path, problem);
+        Optional<Mark> start = node.getStartMark();
+        int line = start.map(mark -> mark.getLine() + 1).orElse(0);
+        int column = start.map(mark -> mark.getColumn() + 1).orElse(0);
+        return new ScenarioException(start.map(Mark::getName).orElse(source), line, column, path, problem);
+    }
+
+    /** Returns the value that a sequence of keys leads to, or empty if there is none. */
+    public Optional<YamlValue> at(List<String> keys) {
+        if (keys.isEmpty()) {
+            return Optional.of(this);
+        }
+        return isMap()
+                ? Optional.ofNullable(map().get(keys.get(0))).flatMap(value -> value.at(keys.subList(1, keys.size())))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns a copy in which a sequence of keys leads to a value. Adds the mappings that are missing on the way. If
+     * another kind of value is in the way, it stays, so that its error is reported.
+     *
+     * @param value a scalar, or a list or map of such values
+     * @param origin what errors in the value name instead of a position, such as {@code --brokers}
+     */
+    public YamlValue with(List<String> keys, Object value, String origin) {
+        return new YamlValue(source, path, YamlNodes.with(node, keys, value, origin));
+    }
+
+    /** Returns a copy that lacks the last of a sequence of keys. */
+    public YamlValue without(List<String> keys) {
+        return new YamlValue(source, path, YamlNodes.without(node, keys));
     }
 
     public boolean isMap() {

@@ -1,11 +1,13 @@
 package io.sunder.harness.run.plan;
 
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.Privilege.Kind;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
 import java.util.LinkedHashSet;
@@ -33,6 +35,18 @@ public final class Privileges {
     /** Returns the privileges of a scenario. */
     public static List<Privilege> of(Scenario scenario) {
         return of(List.of(scenario), new LinkEngine.Auto(), ImageSettings.none());
+    }
+
+    /**
+     * Returns the privileges of a scenario's text, without those that the user's overrides add. If the text is valid
+     * only with the overrides, such as more brokers, returns all privileges of the overridden scenario.
+     */
+    public static List<Privilege> ofFile(String source, String text, Scenario overridden) {
+        try {
+            return of(ScenarioFile.parse(source, text));
+        } catch (ScenarioException e) {
+            return of(overridden);
+        }
     }
 
     /** Returns the privileges of scenarios that run with a link engine and images, without duplicates. */

@@ -70,9 +70,10 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
         return programs(privileges).anyMatch(program -> program.startsWith(directory));
     }
 
-    /** A target file names further commands, so the consent includes its content. */
+    /** The consent includes the privileges, which an override may have hidden, and the content of a target file. */
     private static String withPrograms(String text, List<Privilege> privileges) {
         StringBuilder all = new StringBuilder(text);
+        privileges.forEach(privilege -> all.append('\0').append(privilege));
         for (File program :
                 programs(privileges).map(File::new).filter(File::isFile).toList()) {
             byte[] content =

@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.fault.random.NemesisKinds;
-import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.runtime.LinkEngine;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
@@ -37,10 +36,13 @@ class RunSettingsTest {
 
     @Test
     void whatTheCommandLineChangedIsInTheFile() {
-        Scenario changed = WRITTEN.withSeed(7)
-                .withTarget("target-broker")
-                .withFaults(List.of())
-                .withNemesis(new NemesisSpec(List.of(NemesisKinds.named("kill")), Duration.ofSeconds(4)));
+        Scenario changed = ScenarioFile.parse(
+                "calm.yaml",
+                TEXT,
+                Overrides.NONE
+                        .set("--seed", 7, "seed")
+                        .target("--target", "target-broker")
+                        .nemesis("--nemesis", List.of("kill")));
         String text = settings(changed, TEXT).scenarioFile();
 
         assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);
@@ -63,11 +65,7 @@ class RunSettingsTest {
     @Test
     void aFileThatIsValidOnlyWithOverridesIsRewritten() {
         String four = TEXT.replace("kill: 1", "kill: 4");
-        Scenario changed = ScenarioFile.parse(
-                "calm.yaml",
-                four,
-                cluster ->
-                        new Scenario.ClusterSettings(4, cluster.controllers(), cluster.properties(), cluster.images()));
+        Scenario changed = ScenarioFile.parse("calm.yaml", four, Overrides.NONE.set("--brokers", 4, "brokers"));
         assertEquals(
                 changed,
                 ScenarioFile.parse("scenario.yaml", settings(changed, four).scenarioFile()));

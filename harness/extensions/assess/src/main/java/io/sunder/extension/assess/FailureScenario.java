@@ -33,8 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -196,13 +194,9 @@ final class FailureScenario {
                 .withSeed(seed)
                 .withLimits(limits.withTime(written.limits().time()))
                 .withFaults(faults);
-        // Triggers name the partition too. Nothing but the faults does.
+        Map<String, String> moved = Map.of(written.partitions().get(0), subject.name() + "-0");
         return "# " + written.about().replaceAll("\\s+", " ") + "\n"
-                + ScenarioWriter.text(scenario)
-                        .replaceAll(
-                                "(?<!name: )(?<![\\w.-])"
-                                        + Pattern.quote(written.partitions().get(0)) + "(?![\\w.-])",
-                                Matcher.quoteReplacement(subject.name() + "-0"));
+                + ScenarioWriter.textWithSecrets(scenario.withoutSecrets(), moved);
     }
 
     /**

@@ -48,7 +48,6 @@ public final class EpisodeSeries implements AutoCloseable {
     private static HuntSettings settings(String target, long seed, ClusterRuntime runtime, Path directory) {
         return new HuntSettings(
                 target,
-                List.of(),
                 Map.of(),
                 List.of(),
                 FeatureChoice.RANDOM,

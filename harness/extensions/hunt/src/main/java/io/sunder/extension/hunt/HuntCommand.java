@@ -3,20 +3,18 @@ package io.sunder.extension.hunt;
 import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.extension.hunt.reference.Reference;
 import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.CampaignOutput;
 import io.sunder.harness.cli.Subcommand;
-import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.ScenarioOverrides;
 import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.TargetOptions;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
-import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
@@ -28,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,21 +69,8 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
                     + " An application has one job by default.")
     private Optional<String> scenario = Optional.empty();
 
-    @Option(
-            names = "--target",
-            paramLabel = "TARGET",
-            description =
-                    "The broker under test (default: the scenario's, or kafka; with --defect, the build that has it).")
-    private Optional<String> target = Optional.empty();
-
-    @Option(
-            names = "--defect",
-            paramLabel = "DEFECT",
-            description = "Plant this bug in the built-in broker, or this mutant in Kafka; may be repeated.")
-    private List<String> defects = new ArrayList<>();
-
-    @Option(names = "--property", paramLabel = "KEY=VALUE", description = "A node property; may be repeated.")
-    private List<NameValue> properties = new ArrayList<>();
+    @Mixin
+    private TargetOptions target = new TargetOptions();
 
     @Option(
             names = "--fault",
@@ -158,12 +144,13 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         try (Console console = verbosity.open()) {
-            Optional<Scenario> base = scenario.map(this::read);
+            Scenario read = read();
+            Optional<Scenario> base = scenario.map(source -> read);
             HuntSettings settings = base.map(runtime.choice()::withImagesOf)
                     .orElseGet(runtime::choice)
                     .runtime()
-                    .map(chosen -> settings(chosen, base))
-                    .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, base), console));
+                    .map(chosen -> settings(chosen, read))
+                    .orElseGet(() -> DefaultRuntime.choose(chosen -> settings(chosen, read), console));
             if (!budget.isZero()) {
                 settings.runtime().prepare(console);
             }
@@ -174,27 +161,23 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
         }
     }
 
-    private Scenario read(String source) {
-        String text = ScenarioLibrary.resolve(source);
-        Scenario read = ScenarioFile.parse(source, text);
-        trust.policy().require(source, text, Privileges.of(read));
-        // The properties of the command line are defaults of the topics too.
-        Scenario overridden =
-                ScenarioFile.parse(source, text, cluster -> cluster.overriding(NameValue.map(properties)));
-        ScenarioOverrides.printWarnings(overridden);
-        return read.withTopics(overridden.topics());
+    /** Without a scenario, only the target and the properties of the result count. */
+    private Scenario read() {
+        if (scenario.isEmpty()) {
+            return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());
+        }
+        Scenario read = trust.parse(scenario.get(), ScenarioLibrary.resolve(scenario.get()), target.overrides());
+        ScenarioOverrides.printWarnings(read);
+        return read;
     }
 
-    private HuntSettings settings(ClusterRuntime chosen, Optional<Scenario> base) {
+    private HuntSettings settings(ClusterRuntime chosen, Scenario read) {
+        Optional<Scenario> base = scenario.map(source -> read);
         // Concurrent runs of an application would compete for its ports and its database.
-        boolean application = base.filter(kept -> kept.instances() > 0).isPresent();
+        boolean application = read.instances() > 0;
         return new HuntSettings(
-                target.orElse(
-                        defects.isEmpty()
-                                ? base.map(Scenario::target).orElse("kafka")
-                                : DefectCatalogue.targetWith(defects)),
-                defects,
-                NameValue.map(properties),
+                read.target(),
+                base.isPresent() ? Map.of() : read.cluster().properties(),
                 faults,
                 new FeatureChoice(with, without),
                 budget,

@@ -6,7 +6,6 @@ import io.sunder.harness.broker.PropertyNames;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -15,7 +14,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +26,8 @@ import java.util.TreeSet;
  * The settings of a {@link Hunt}. The constructor throws {@link UsageException} if they cannot be used.
  *
  * @param target the system under test, as {@code --target} accepts it
- * @param defects the ids of the defects to plant in the built-in broker
- * @param properties node properties, which override the hunt's own
+ * @param properties node properties and planted defects, which override those that the hunt generates; a {@code base}
+ *     has its own
  * @param faults additional faults to draw, as {@code --fault} accepts them
  * @param features the features and fault templates that every episode has, or none
  * @param budget no episode or run of a comparison starts after this time
@@ -45,7 +43,7 @@ import java.util.TreeSet;
  */
 public record HuntSettings(
         String target,
-        List<String> defects,
+
         Map<String, String> properties,
         List<String> faults,
         FeatureChoice features,
@@ -65,13 +63,10 @@ public record HuntSettings(
 
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Normalizes the target, and adds the properties that switch the defects on. */
+    /** Normalizes the target and the properties. */
     public HuntSettings {
         UsageException.requireAtLeast(1, "--jobs", jobs);
         choice.engine().ifPresent(choice.orDefault()::requireFits);
-        if (!defects.isEmpty() && !target.equals(DefectCatalogue.targetWith(defects))) {
-            throw new UsageException("--defect needs --target " + DefectCatalogue.targetWith(defects));
-        }
         try {
             Target parsed = Target.parse(target);
             if (parsed.existingCluster().isPresent()) {
@@ -83,10 +78,7 @@ public record HuntSettings(
                 throw new UsageException(String.join("\n", misspelt));
             }
             target = parsed.toString();
-            defects = defects.stream().map(DefectCatalogue::canonicalId).toList();
-            ClusterSettings planted = DefectCatalogue.plant(new ClusterSettings(3, 1, properties, Map.of()), defects);
-            properties =
-                    ClusterSpec.of(parsed).withProperties(planted.properties()).properties();
+            properties = ClusterSpec.of(parsed).withProperties(properties).properties();
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
@@ -96,7 +88,6 @@ public record HuntSettings(
     /** Creates the settings of a hunt whose episodes have random features. */
     public HuntSettings(
             String target,
-            List<String> defects,
             Map<String, String> properties,
             List<String> faults,
             FeatureChoice features,
@@ -110,7 +101,6 @@ public record HuntSettings(
             ClusterRuntime runtime) {
         this(
                 target,
-                defects,
                 properties,
                 faults,
                 features,

@@ -67,10 +67,8 @@ final class ScenarioEpisodes implements Episodes {
 
     /** Throws as {@link Episodes#of}. */
     ScenarioEpisodes(Scenario scenario, HuntSettings settings) {
-        base = scenario.withTarget(settings.target())
-                .withCluster(scenario.cluster().overriding(settings.properties()))
-                .withFaults(List.of())
-                .withoutNemesis();
+        base = scenario.withTarget(settings.target()).withFaults(List.of()).withoutNemesis();
+
         Validation.require(settings.episode(base, List.of()));
         required = settings.features().required();
         List<String> replicated = base.topics().stream()

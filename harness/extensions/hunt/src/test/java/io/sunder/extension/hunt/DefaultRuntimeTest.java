@@ -36,7 +36,6 @@ class DefaultRuntimeTest {
     private HuntSettings settings(ClusterRuntime runtime) {
         return new HuntSettings(
                 "target-broker",
-                List.of(),
                 Map.of(),
                 faults,
                 FeatureChoice.RANDOM,

@@ -71,7 +71,6 @@ class EpisodeGeneratorTest {
             String... faults) {
         return new EpisodeGenerator(new HuntSettings(
                 target,
-                List.of(),
                 properties,
                 List.of(faults),
                 features,

@@ -82,7 +82,6 @@ class HuntResourcesIT {
     private static HuntSettings settings() {
         return new HuntSettings(
                 "target-broker",
-                List.of(),
                 Map.of(),
                 List.of(),
                 FeatureChoice.RANDOM,

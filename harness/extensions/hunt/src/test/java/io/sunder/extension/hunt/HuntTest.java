@@ -81,7 +81,6 @@ class HuntTest {
     private HuntSettings settings(Duration budget) {
         return new HuntSettings(
                 "target-broker",
-                List.of(),
                 properties,
                 faults,
                 features,

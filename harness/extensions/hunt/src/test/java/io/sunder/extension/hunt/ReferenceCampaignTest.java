@@ -125,16 +125,14 @@ class ReferenceCampaignTest {
         Campaign campaign = new Campaign(files, directory.resolve(folder))
                 .seeds(Seeds.parse(seeds))
                 .budget(budget);
-        runtime.ifPresent(chosen -> campaign.configure(
-                (source, text, store) -> new RunSettings(
-                        ScenarioFile.parse(source, text),
-                        text,
-                        store,
-                        new LinkEngine.Auto(),
-                        RunSettings.DEFAULT_READY_TIMEOUT,
-                        chosen,
-                        ImageSettings.none()),
-                List.of()));
+        runtime.ifPresent(chosen -> campaign.configure((source, text, store) -> new RunSettings(
+                ScenarioFile.parse(source, text),
+                text,
+                store,
+                new LinkEngine.Auto(),
+                RunSettings.DEFAULT_READY_TIMEOUT,
+                chosen,
+                ImageSettings.none())));
         reference.ifPresent(target -> campaign.reference(new Reference(target, directory.resolve(cache))));
         return campaign.run(new ParallelRunner(new OngoingRuns(), executor, nanos::get), (attempt, result) -> {});
     }

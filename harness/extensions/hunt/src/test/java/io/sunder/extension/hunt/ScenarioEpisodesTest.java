@@ -63,7 +63,6 @@ class ScenarioEpisodesTest {
     private HuntSettings settings(String text) {
         return new HuntSettings(
                 "kafka",
-                List.of(),
                 Map.of(),
                 customFaults,
                 features,

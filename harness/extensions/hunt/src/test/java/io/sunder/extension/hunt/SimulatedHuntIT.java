@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.extension.hunt.feature.FeatureChoice;
+import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.RunSummary;
@@ -72,8 +73,7 @@ class SimulatedHuntIT {
         HuntSettings settings = new HuntSettings(
                 "target-broker",
                 // Not a defect that stalls a producer: each run would wait for its delivery timeout.
-                List.of("RP-3003"),
-                Map.of(),
+                Map.of(BuiltInBroker.DEFECT_PROPERTY, "RP-3003"),
                 List.of(),
                 new FeatureChoice(Set.of("log", "fast-elections", "many-lags"), Set.of()),
                 Duration.ofDays(1),

@@ -18,8 +18,10 @@ import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.report.SimulationTotals;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.ReportFile;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Compression;
@@ -84,6 +86,11 @@ class SimulatedReplayTest {
         return run.path();
     }
 
+    private SavedRun openModified() {
+        Overrides overrides = Overrides.NONE.properties("--property", Map.of("num.io.threads", "3"));
+        return SavedRun.open(original.toString(), store, TrustPolicy.strict(), overrides);
+    }
+
     private SavedRun open() {
         return SavedRun.open(original.toString(), store);
     }
@@ -111,8 +118,7 @@ class SimulatedReplayTest {
     void onlyTheUnchangedScenarioFileInSimulationIsExact() {
         assertThat(open().exactScenario()).contains(ScenarioFile.parse("s", SCENARIO));
         assertThat(open().on(Runtimes.named("process")).exactScenario()).isEmpty();
-        assertThat(open().withProperties(Map.of("num.io.threads", "3")).exactScenario())
-                .isEmpty();
+        assertThat(openModified().exactScenario()).isEmpty();
     }
 
     @Test
@@ -194,9 +200,7 @@ class SimulatedReplayTest {
     @Test
     void theReportSaysWhetherRealNodesHaveConfirmedTheFinding() throws IOException {
         open().recordConfirmation(LOST, new Proportion(1, 1));
-        open().on(Runtimes.named("process"))
-                .withProperties(Map.of("num.io.threads", "3"))
-                .recordConfirmation(LOST, new Proportion(1, 1));
+        openModified().on(Runtimes.named("process")).recordConfirmation(LOST, new Proportion(1, 1));
         assertThat(report()).contains("seed 7, trace hash aaaa, network latency 1.5 ms", "not yet tried on real nodes");
 
         open().on(Runtimes.named("process")).recordConfirmation(LOST, new Proportion(0, 2));

@@ -17,6 +17,7 @@ import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.fault.random.NemesisSpec;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -110,9 +111,10 @@ class JsonSchemasTest {
     @Test
     void whatSunderWritesIsValid() {
         Scenario random = ScenarioFile.parse(
-                        "x",
-                        "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}")
-                .withNemesis(new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)));
+                "x",
+                "{name: x, time-limit: 5m, workload: {name: application, command: a, reads: orders, writes: orders-out, guarantee: at-least-once}}",
+                Overrides.NONE.set(
+                        "the test", new NemesisSpec(NemesisKinds.ALL, Duration.ofSeconds(2)).yaml(), "nemesis"));
 
         assertThat(errors(SCENARIO, ScenarioWriter.text(random))).isEmpty();
         assertThat(errors(SCENARIO, ScenarioWriter.text(random.withRandomFaults(new SplittableRandom(1)))))

@@ -26,6 +26,7 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -101,8 +102,11 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                     return shutdown.exitWith(ExitCode.of(withoutCrash));
                 }
                 directory = first.directory().path();
+            } else if (!options.all().isEmpty()) {
+                throw new UsageException("a run continues with its own settings; to change them, name its scenario");
             }
-            SavedRun saved = SavedRun.open(directory.toString(), directory, options.overrides.trust.policy());
+            SavedRun saved =
+                    SavedRun.open(directory.toString(), directory, options.overrides.trust.policy(), Overrides.NONE);
             saved.runtime().prepare(console);
             CrashSweep sweep = new CrashSweep(saved, all, new ParallelRunner(shutdown.runs()), console);
             Optional<Conclusion> conclusion = sweep.execute();
@@ -118,7 +122,11 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
     }
 
     private RunResult runWithoutCrash(OngoingRuns runs, Console console) throws InterruptedException {
-        Scenario written = options.applyTo(options.overrides.parse(scenario, ScenarioLibrary.resolve(scenario)));
+        Scenario written = options.parse(scenario, ScenarioLibrary.resolve(scenario));
+        if (options.overrides.hasNemesis() && !keepFaults) {
+            throw new UsageException(
+                    "--nemesis needs --keep-faults; otherwise a backlog and slow sends replace all faults");
+        }
         RunSettings settings = settings(written, options.runtime.choice(), SweepSchedule.SLOW_TIME);
         if (options.runtime.choice().runtime().isEmpty()) {
             settings = simulated(written, console).orElse(settings);

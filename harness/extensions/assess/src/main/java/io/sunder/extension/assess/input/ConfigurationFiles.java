@@ -5,6 +5,7 @@ import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.scenario.ExpectedVerdict;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.IoReason;
@@ -105,7 +106,9 @@ public final class ConfigurationFiles {
     }
 
     private static Configuration ofScenario(Path file, String text, Optional<String> target) {
-        Scenario written = ScenarioFile.parse(file.toString(), text);
+        Overrides overrides =
+                target.map(name -> Overrides.NONE.target("--target", name)).orElse(Overrides.NONE);
+        Scenario written = ScenarioFile.parse(file.toString(), text, overrides);
         Scenario scenario = new Scenario(
                 written.name(),
                 written.about(),
@@ -131,7 +134,6 @@ public final class ConfigurationFiles {
         if (!scenario.equals(written)) {
             notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
-        return new Configuration(
-                scenario.withTarget(target.orElse(written.target())), false, false, Map.of(), notes.list());
+        return new Configuration(scenario, false, false, Map.of(), notes.list());
     }
 }

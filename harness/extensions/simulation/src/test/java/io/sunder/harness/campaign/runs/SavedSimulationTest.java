@@ -9,6 +9,7 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class SavedSimulationTest {
 
         assertEquals(List.of(), simulated.omittedFaults());
         assertEquals(List.of("slow"), real.omittedFaults());
+        assertEquals(List.of(false, true), List.of(simulated.omitsRequiredFault(), real.omitsRequiredFault()));
         for (boolean exact : List.of(true, false)) {
             assertEquals(
                     List.of("crash"),
@@ -60,7 +62,10 @@ class SavedSimulationTest {
         Files.writeString(first.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker, kafka: 'fork:1'"));
         Files.writeString(second.resolve("schedule.yaml"), SCHEDULE.replace("process", "docker"));
         SavedRun fork = SavedRun.open(
-                first.toString(), store, new TrustPolicy(TrustPolicy.strict().seal(), true, notice -> {}));
+                first.toString(),
+                store,
+                new TrustPolicy(TrustPolicy.strict().seal(), true, notice -> {}),
+                Overrides.NONE);
         ClusterRuntime simulation = Runtimes.forExactReplay();
 
         assertEquals(fork, fork.on(fork.runtime()));
