@@ -222,6 +222,19 @@ class FaultImpactTest {
                 .isEqualTo(unknown ? List.of(UnknownReason.Kind.RATE_NOT_OFFERED) : List.of());
     }
 
+    @Test
+    void anOutageInWhichEachAttemptFailsExplainsAShortfall() throws Exception {
+        sends(0, 100, 10);
+        begin(100, "cut f1");
+        for (int second = 100; second < 120; second += 5) {
+            text.append("@%ds\n2: send a %d\n@%ds\n2: fail\n".formatted(second, 900 + second, second + 1));
+        }
+        end(120, "cut f1");
+        sends(120, 200, 10);
+
+        assertThat(unknownAtWrittenRate(1)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -65,7 +65,7 @@ public final class OfferedLoad {
             FaultImpact row = rows.get(i);
             SendTotals sends = parts.getOrDefault(new Part(FaultPeriods.WITHOUT_FAULTS + i, false), new SendTotals());
             if (fallsShort((double) sends.offered(), required, seconds(row))
-                    && fallsShort((double) sends.offered(), required, sends.nanosOutside(outages(run, rows)) / 1e9)) {
+                    && fallsShort((double) sends.offered(), required, nanosWithoutOutage(run, rows, sends) / 1e9)) {
                 report.add(new UnknownReason(
                         UnknownReason.Kind.RATE_NOT_OFFERED,
                         "vacuous: " + describe(row, load.get()) + ", and no outage explains that"));
@@ -97,18 +97,30 @@ public final class OfferedLoad {
     }
 
     /**
-     * Returns the times in which a producer may have been blocked at any rate. Of the gaps between acknowledgements,
-     * only the longest of each row counts, because a slow link has nothing but gaps.
+     * Returns the measured time in which no outage can have blocked a producer. A slow link has nothing but gaps between
+     * acknowledgements, so only the longest gap counts: that of one partition or, since a blocked producer attempts no
+     * sends to the others, that of all partitions together.
      */
-    private static List<Interval> outages(RunEvidence run, List<FaultImpact> rows) {
+    private static long nanosWithoutOutage(RunEvidence run, List<FaultImpact> rows, SendTotals sends) {
+        List<Interval> withGapsOfOne = recordedOutages(run);
+        List<Interval> withGapsOfAll = new ArrayList<>(withGapsOfOne);
+        rows.stream()
+                .flatMap(row -> row.writeOutage().stream())
+                .forEach(gap -> withGapsOfOne.add(new Interval(
+                        TimeUnit.MILLISECONDS.toNanos(gap.fromMs()),
+                        TimeUnit.MILLISECONDS.toNanos(gap.fromMs() + gap.ms()))));
+        run.history()
+                .sendSlots()
+                .all()
+                .forEach(slot -> withGapsOfAll.add(new Interval(slot.silenceFromNanos(), slot.silenceToNanos())));
+        return Math.min(sends.nanosOutside(withGapsOfOne), sends.nanosOutside(withGapsOfAll));
+    }
+
+    /** Returns the times in which the clients were starting, or the observer or a fault shows why they could not write. */
+    private static List<Interval> recordedOutages(RunEvidence run) {
         HistoryIndex history = run.history();
         List<Interval> outages = new ArrayList<>();
         outages.add(new Interval(0, history.sendSlots().startNanos()));
-        rows.stream()
-                .flatMap(row -> row.writeOutage().stream())
-                .forEach(longest -> outages.add(new Interval(
-                        TimeUnit.MILLISECONDS.toNanos(longest.fromMs()),
-                        TimeUnit.MILLISECONDS.toNanos(longest.fromMs() + longest.ms()))));
         // Sunder closes its clients while it recreates a topic.
         history.faults().all().stream()
                 .filter(fault -> fault.effects().any(Effect.TOPIC_DELETION))

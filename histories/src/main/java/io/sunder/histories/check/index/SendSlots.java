@@ -28,6 +28,7 @@ public final class SendSlots {
     private long startNanos = Long.MAX_VALUE;
     private long recoveredNanos = Long.MAX_VALUE;
     private long lastSendNanos;
+    private long lastAckNanos;
 
     /** The sends of one slot. */
     public static final class Slot {
@@ -39,6 +40,8 @@ public final class SendSlots {
         private long failed;
         private long unacknowledged;
         private long aborted;
+        private long silenceFromNanos;
+        private long silenceToNanos;
 
         private Slot(long fromNanos, long fromEvent) {
             this.fromNanos = fromNanos;
@@ -47,6 +50,16 @@ public final class SendSlots {
 
         public long fromNanos() {
             return fromNanos;
+        }
+
+        /** Returns the start of the longest time in the slot in which no partition acknowledged a send. */
+        public long silenceFromNanos() {
+            return silenceFromNanos;
+        }
+
+        /** Returns the end of that time. */
+        public long silenceToNanos() {
+            return silenceToNanos;
         }
 
         /** Returns the microseconds until the acknowledgement of each send that was due in the slot. */
@@ -113,6 +126,8 @@ public final class SendSlots {
                 start(event.time(), event.index());
                 startNanos = event.time();
             }
+            endSilence(event.time());
+            lastAckNanos = event.time();
             long micros = Math.max(0, event.time() - operation.dueNanos()) / 1000;
             current.acknowledged += operation.notes();
             due(operation).latencies.recordValueWithCount(micros, operation.notes());
@@ -148,7 +163,16 @@ public final class SendSlots {
         }
     }
 
+    private void endSilence(long nanos) {
+        long fromNanos = Math.max(lastAckNanos, current.fromNanos);
+        if (nanos - fromNanos > current.silenceToNanos - current.silenceFromNanos) {
+            current.silenceFromNanos = fromNanos;
+            current.silenceToNanos = nanos;
+        }
+    }
+
     private void start(long nanos, long event) {
+        endSilence(nanos);
         current = new Slot(Math.max(nanos, current.fromNanos), event);
         slots.add(current);
     }
