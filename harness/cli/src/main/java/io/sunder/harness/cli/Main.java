@@ -79,8 +79,7 @@ public final class Main implements Runnable {
             'sunder help COMMAND' shows the options and subcommands of a command.
             In a checkout, 'sunder selftest' and 'sunder bench' test and measure Sunder.
 
-            Exit codes: 0 passed, 1 failed (a guarantee was violated), 2 unknown,
-                        254 invalid arguments or input, 255 harness error.""";
+            Exit codes: 0 passed, 1 failed, 2 unknown, 254 invalid input, 255 harness error.""";
 
     private static final List<Class<?>> ANALYSIS = List.of(
             CheckCommand.class, ExplainCommand.class, ReportCommand.class, ImportCommand.class, ExportCommand.class);
