@@ -86,7 +86,7 @@ class CampaignTest {
 
         assertThatThrownBy(() -> run(campaign("1..2", file.toString())))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContainingAll("brokers 3", "brokers 5", "--fresh");
+                .hasMessageContainingAll("brokers was 3 and is now 5", "--fresh");
         assertThat(executed).hasSize(1);
     }
 
