@@ -14,6 +14,8 @@ import io.sunder.harness.cli.option.RuntimeOptions;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.TrustOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.report.SimulationSummary;
@@ -24,11 +26,13 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,12 +137,12 @@ final class ReplayCommand implements Callable<Integer> {
                                 .forEach(console::print));
             }
             saveConfirmation(saved, reproduction, console);
-            int exitCode = ExitCode.worse(exitCode(reproduction, times), bestExitCode(saved));
-            ReplayOutput.print(saved, reproduction, exitCode, console);
+            Decision decision = decide(saved, List.of(reproduction), times);
+            ReplayOutput.print(saved, reproduction, decision, console);
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
             }
-            return shutdown.exitWith(exitCode);
+            return shutdown.exitWith(ExitCode.of(decision));
         }
     }
 
@@ -175,15 +179,13 @@ final class ReplayCommand implements Callable<Integer> {
                             .ifPresent(replay -> console.print(reproduction.lastRow(times)));
                 }
             }
-            int exitCode = byTarget.values().stream()
-                    .map(reproduction -> exitCode(reproduction, times))
-                    .reduce(bestExitCode(saved), ExitCode::worse);
-            ReplayOutput.printRates(byTarget, exitCode, console);
+            Decision decision = decide(saved, byTarget.values(), times);
+            ReplayOutput.printRates(byTarget, decision, console);
             if (json) {
                 byTarget.forEach((target, reproduction) ->
                         System.out.println(reproduction.json(saved.directory(), times, target)));
             }
-            return shutdown.exitWith(exitCode);
+            return shutdown.exitWith(ExitCode.of(decision));
         }
     }
 
@@ -205,17 +207,27 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private static int bestExitCode(SavedRun saved) {
-        return saved.omitsRequiredFault() ? ExitCode.UNKNOWN : ExitCode.VALID;
-    }
-
-    /** A replay that has diverged says nothing about the original run, whatever its own verdict. */
-    static int exitCode(Reproduction reproduction, int times) {
-        List<RunSummary> replays = reproduction.replays();
-        boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
-        return replays.stream()
-                .map(replay -> diverged && replay.hasVerdict() ? ExitCode.UNKNOWN : ExitCode.of(replay.status()))
-                .reduce(replays.size() < times ? ExitCode.UNKNOWN : ExitCode.VALID, ExitCode::worse);
+    /**
+     * A replay asks whether a finding shows again, so the scenario's expectation does not count. One that has diverged
+     * says nothing about the original run, whatever its own verdict.
+     */
+    static Decision decide(SavedRun saved, Collection<Reproduction> reproductions, int times) {
+        List<Item> items = new ArrayList<>();
+        for (Reproduction reproduction : reproductions) {
+            List<RunSummary> replays = reproduction.replays();
+            boolean diverged = replays.stream().anyMatch(reproduction::hasDiverged);
+            replays.forEach(replay -> items.add(
+                    diverged && replay.hasVerdict()
+                            ? new Item.Untested("a replay has diverged")
+                            : replay.item(ExpectedVerdict.VALID)));
+            if (replays.size() < times) {
+                items.add(new Item.Untested("not all replays took place"));
+            }
+        }
+        if (saved.omitsRequiredFault()) {
+            items.add(new Item.Untested("the original run did not inject all faults"));
+        }
+        return Decision.of(items);
     }
 
     /** The arguments that {@code replay} and {@code shrink} share. */

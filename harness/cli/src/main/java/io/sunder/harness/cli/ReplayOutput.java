@@ -3,12 +3,14 @@ package io.sunder.harness.cli;
 import io.sunder.harness.campaign.runs.Reproduction;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
-import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.decision.Decision;
+import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
@@ -19,12 +21,10 @@ import java.util.Map;
 final class ReplayOutput {
     private ReplayOutput() {}
 
-    /** Prints the summary. Its result is that of the exit code, which is the worst of all replays. */
-    static void print(SavedRun saved, Reproduction reproduction, int exitCode, Console console) {
+    /** Prints the summary. Its first line has the worst result of all replays, and the rate. */
+    static void print(SavedRun saved, Reproduction reproduction, Decision decision, Console console) {
         List<String> rates = reproduction.summary();
-        TerminalSummary summary = ExitCode.summary(exitCode, "VALID", "INVALID", rates.get(0))
-                .amberIf(reproduction.replays().stream()
-                        .anyMatch(replay -> replay.guarantees().hasAllowedDamage()));
+        TerminalSummary summary = summary(decision, rates.get(0));
         reproduction.replays().stream()
                 .filter(reproduction::hasDiverged)
                 .flatMap(replay -> reproduction.comparison(replay).stream())
@@ -32,12 +32,12 @@ final class ReplayOutput {
                 .ifPresent(
                         comparison -> summary.add(Rank.ESSENTIAL, "replayed", String.join("; ", comparison.lines())));
         reproduction.replays().stream()
-                .filter(replay -> ExitCode.of(replay.status()) == exitCode
+                .filter(replay -> replay.item(ExpectedVerdict.VALID).result() == decision.result()
                         && !replay.message().isEmpty())
                 .findFirst()
                 .ifPresent(replay -> summary.add(
                         Rank.ESSENTIAL,
-                        exitCode == ExitCode.UNKNOWN || exitCode == ExitCode.HARNESS ? "because" : "found",
+                        decision.result() == Result.UNKNOWN || decision.result() == Result.ERROR ? "because" : "found",
                         replay.message()));
         rates.stream().skip(1).forEach(rate -> summary.add(Rank.OPTIONAL, "rates", rate));
         SimulationSummary.of(saved.directory(), saved.outcome() == Outcome.INVALID)
@@ -60,8 +60,18 @@ final class ReplayOutput {
         console.conclude(summary);
     }
 
+    /** A replay is judged by its verdict alone, so the first word is that of a verdict unless a loss was allowed. */
+    private static TerminalSummary summary(Decision decision, String rate) {
+        String label = switch (decision.result()) {
+            case PASSED -> decision.label().equals(Result.PASSED.name()) ? Outcome.VALID.name() : decision.label();
+            case FAILED -> Outcome.INVALID.name();
+            case PENDING, UNKNOWN, ERROR -> decision.label();
+        };
+        return new Decision(decision.result(), label, rate, decision.damaged()).summary();
+    }
+
     /** Prints a table with the rate on each target. */
-    static void printRates(Map<String, Reproduction> byTarget, int exitCode, Console console) {
+    static void printRates(Map<String, Reproduction> byTarget, Decision decision, Console console) {
         int width = byTarget.keySet().stream().mapToInt(String::length).max().orElseThrow();
         console.print("");
         byTarget.forEach((target, reproduction) -> console.result(
@@ -71,10 +81,8 @@ final class ReplayOutput {
                 .map(Map.Entry::getKey)
                 .toList();
         String symptom = byTarget.values().iterator().next().symptom().toString();
-        console.conclude(ExitCode.summary(
-                exitCode,
-                "VALID",
-                "INVALID",
+        console.conclude(summary(
+                decision,
                 "reproduced " + symptom + " on " + (affected.isEmpty() ? "no target" : String.join(", ", affected))));
     }
 }

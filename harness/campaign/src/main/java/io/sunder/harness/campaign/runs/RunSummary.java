@@ -196,6 +196,11 @@ public record RunSummary(
 
     /** Returns this run as one of a job's many items. */
     public Item item() {
+        return item(expectation());
+    }
+
+    /** Like {@link #item()}, whatever its scenario expects. */
+    public Item item(ExpectedVerdict expectation) {
         if (!hasVerdict()) {
             return new Item.HarnessError(key + " could not be run");
         }
@@ -204,7 +209,7 @@ public record RunSummary(
         List<RunItem.Finding> found = groups.stream()
                 .map(group -> new RunItem.Finding(
                         group,
-                        standing(group),
+                        findings.standing(group, expectation),
                         findings.attribution(group)
                                 .filter(answer -> answer.kind() == ReferenceAnswer.REGRESSION)
                                 .map(FindingAttribution::cause)))
@@ -212,7 +217,7 @@ public record RunSummary(
         return new RunItem(
                 Optional.of(key.toString()),
                 Outcome.valueOf(status.name()),
-                expectation(),
+                expectation,
                 found,
                 findings.gaps(),
                 guarantees());

@@ -1,11 +1,8 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.console.Console.Colour;
-import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -37,30 +34,11 @@ public final class ExitCode {
         };
     }
 
-    /** Starts the summary of a command with many runs, given the command's words for the codes 0 and 1. */
-    public static TerminalSummary summary(int code, String valid, String invalid, String description) {
-        if (code == VALID) {
-            return new TerminalSummary(Colour.GREEN, valid, description);
-        }
-        return code == INVALID
-                ? new TerminalSummary(Colour.RED, invalid, description)
-                : new TerminalSummary(Colour.YELLOW, code == UNKNOWN ? "UNKNOWN" : "ERROR", description);
-    }
-
     public static int of(Outcome outcome) {
         return switch (outcome) {
             case VALID -> VALID;
             case INVALID -> INVALID;
             case UNKNOWN -> UNKNOWN;
-        };
-    }
-
-    public static int of(RunSummary.Status status) {
-        return switch (status) {
-            case VALID -> VALID;
-            case INVALID -> INVALID;
-            case UNKNOWN -> UNKNOWN;
-            case HARNESS_ERROR -> HARNESS;
         };
     }
 

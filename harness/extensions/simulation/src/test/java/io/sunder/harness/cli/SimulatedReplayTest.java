@@ -132,7 +132,7 @@ class SimulatedReplayTest {
     void anExactReplayExitsWithItsVerdict() throws IOException, InterruptedException {
         Reproduction exact = replayAs(simulatedRun("aaaa", "history", "2", "first", "second"), Status.INVALID);
 
-        assertThat(ReplayCommand.exitCode(exact, 1)).isEqualTo(ExitCode.INVALID);
+        assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(exact), 1))).isEqualTo(ExitCode.INVALID);
         assertThat(exact.json(original, 1).toString()).contains("\"exact\":true");
     }
 
@@ -162,7 +162,7 @@ class SimulatedReplayTest {
     private String output(Reproduction reproduction) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
-        ReplayOutput.print(open(), reproduction, ReplayCommand.exitCode(reproduction, 1), console);
+        ReplayOutput.print(open(), reproduction, ReplayCommand.decide(open(), List.of(reproduction), 1), console);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
@@ -171,7 +171,8 @@ class SimulatedReplayTest {
         for (Status status : List.of(Status.VALID, Status.INVALID)) {
             Reproduction diverged = replayAs(simulatedRun("bbbb", "other", "2", "first", "different"), status);
 
-            assertThat(ReplayCommand.exitCode(diverged, 1)).isEqualTo(ExitCode.UNKNOWN);
+            assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(diverged), 1)))
+                    .isEqualTo(ExitCode.UNKNOWN);
             assertThat(diverged.json(original, 1).toString())
                     .contains(
                             "original: step 2 ",
