@@ -122,7 +122,7 @@ class CrashPointsIT {
         Ended ended = sweep("rare-commit", "--keep-faults");
 
         assertThat(ended.output()).containsPattern("before OffsetCommit.*, which occurs only outside the schedule");
-        assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
@@ -136,7 +136,7 @@ class CrashPointsIT {
         Ended ended = sunder("crash-points", "--trust", LedgerScenario.FILE, "--runtime=process", "--keep-faults");
 
         assertThat(ended.output()).contains("the program web was never crashed").doesNotContain("program ledger");
-        assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
@@ -166,7 +166,7 @@ class CrashPointsIT {
         Ended ended = sunder("crash-points", "store/latest");
 
         assertThat(ended.output()).contains("the run diverged before the crash");
-        assertThat(ended.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
