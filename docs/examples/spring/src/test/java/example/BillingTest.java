@@ -55,7 +55,7 @@ class BillingTest {
         assertTrue(history.verdict().clients().orElseThrow().checked().get("invoices") >= 3);
     }
 
-    /** Kafka allows this loss, so the verdict is valid. Your own test would simply call {@code hasNoLostWrites()}. */
+    /** Kafka allows this loss, but it fails a test. This one expects it, and checks what the failure says. */
     @ParameterizedTest
     @MethodSource("repetitions")
     void losesAnInvoiceWithAcksOne(int repetition, Cluster cluster, Links links, Nemesis nemesis, Run run)
@@ -63,6 +63,7 @@ class BillingTest {
         billWhileTheLeaderFails("1", cluster, links, nemesis, run);
 
         History history = run.history();
+        assertThat(history).isInvalid();
         String message = assertThrows(AssertionError.class, () -> assertThat(history).hasNoLostWrites())
                 .getMessage();
         assertTrue(

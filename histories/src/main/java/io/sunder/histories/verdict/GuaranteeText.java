@@ -130,7 +130,7 @@ public final class GuaranteeText {
             clauses.add("the evidence is insufficient");
         }
         if (!losses.isEmpty()) {
-            clauses.add("a loss is allowed (" + abbreviated(permissions(losses)) + "): "
+            clauses.add("the contract allows a loss (" + abbreviated(permissions(losses)) + "): "
                     + (records.lost() > 0 ? loss(records) : describe(losses.get(0))));
         } else if (records.lost() > 0) {
             clauses.add(loss(records));

@@ -3,6 +3,8 @@ package io.sunder.histories.check;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.ContractHistories;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -112,7 +114,8 @@ class ContractTableTest {
     }
 
     private Verdict verdict(String row, String column) {
-        return HistoryCheck.check(HistoryText.write(directory, ContractHistories.of(row, column)));
+        return HistoryCheck.check(HistorySource.of(HistoryText.write(directory, ContractHistories.of(row, column)))
+                .requiring(Requirements.CONTRACT));
     }
 
     private static String kind(String row) {

@@ -2,6 +2,7 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
@@ -232,7 +233,7 @@ class EffectiveSettingsTest {
     private Verdict verdict(String headerFields) throws IOException, InterruptedException {
         String text = "{'format':'sunder-history/1'," + headerFields + "}\n" + String.join("\n", events) + "\n";
         Path file = Files.writeString(directory.resolve("history.jsonl"), text.replace('\'', '"'));
-        Verdict verdict = HistoryCheck.check(file);
+        Verdict verdict = HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT));
         assertEquals(
                 verdict,
                 MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {}));

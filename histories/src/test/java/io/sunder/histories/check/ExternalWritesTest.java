@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.Histories;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.ExternalRead;
@@ -30,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +108,20 @@ class ExternalWritesTest {
         write(ALL, plain(0, 7), 2);
 
         assertTrue(coverage(check(plain(0, 7))).contains("were checked; NONE met a fault"));
+    }
+
+    @Test
+    void byDefaultALossWithAcksOneIsAViolation() throws IOException {
+        events = KILLED;
+        write(1, plain(0, 7), 1);
+        write(1, plain(3, 8), 1);
+        check(plain(0, 7));
+
+        Verdict verdict = Histories.check(directory.resolve("history.jsonl"));
+
+        assertEquals("invalid: lost-write violation 3", summary(verdict));
+        assertEquals(3, verdict.guarantees().records().forbidden());
+        assertEquals(Optional.of("Your settings allow this: acks=1"), verdict.responsibility());
     }
 
     @Test
@@ -443,7 +460,7 @@ class ExternalWritesTest {
         if (traced) {
             trace.write(directory.resolve(TraceFile.NAME));
         }
-        return HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), lines));
+        return Histories.check(Files.write(directory.resolve("history.jsonl"), lines), Requirements.CONTRACT);
     }
 
     private static String observed(int index, String f, JsonNode value) {

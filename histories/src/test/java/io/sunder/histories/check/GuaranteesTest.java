@@ -215,7 +215,7 @@ class GuaranteesTest {
         assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
         assertThat(verdict.guarantees().headline())
                 .startsWith(
-                        "a loss is allowed (unclean.leader.election.enable=true): 2 of 4 acknowledged records were lost");
+                        "the contract allows a loss (unclean.leader.election.enable=true): 2 of 4 acknowledged records were lost");
         assertThat(status(verdict, Guarantee.DURABILITY)).isEqualTo(Status.ALLOWED);
         assertThat(status(verdict, Guarantee.MONOTONIC_READS)).isEqualTo(Status.ALLOWED);
         assertThat(explain(UNCLEAN + TRUNCATION, Optional.empty())).contains("is now missing");

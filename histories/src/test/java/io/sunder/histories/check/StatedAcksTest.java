@@ -9,9 +9,11 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import io.sunder.histories.history.event.PartitionReport.Leadership;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.histories.history.write.PolledRecords;
@@ -84,7 +86,7 @@ class StatedAcksTest {
             recorder.invokePoll(2);
             recorder.okPoll(2, records);
         }
-        return HistoryCheck.check(file);
+        return HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT));
     }
 
     private static Map<String, String> kinds(Verdict verdict) {

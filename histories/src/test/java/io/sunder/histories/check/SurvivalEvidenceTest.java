@@ -2,6 +2,8 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
@@ -329,7 +331,8 @@ class SurvivalEvidenceTest extends HistoryCases {
     private Outcome edited(String history, String text, String replacement) throws IOException {
         Path file = HistoryText.write(directory, history);
         Files.writeString(file, Files.readString(file).replace(text, replacement));
-        return HistoryCheck.check(file).outcome();
+        return HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT))
+                .outcome();
     }
 
     @Test

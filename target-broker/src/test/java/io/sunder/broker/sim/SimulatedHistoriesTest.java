@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.broker.defect.Defect;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract.Acks;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -139,7 +140,8 @@ class SimulatedHistoriesTest {
 
     private static Verdict check(RecordedRun.Result run) {
         byte[] history = run.history().getBytes(UTF_8);
-        return HistoryCheck.check(HistorySource.standardInput(new ByteArrayInputStream(history)));
+        return HistoryCheck.check(
+                HistorySource.standardInput(new ByteArrayInputStream(history)).requiring(Requirements.CONTRACT));
     }
 
     private static Path save(long seed) throws IOException {

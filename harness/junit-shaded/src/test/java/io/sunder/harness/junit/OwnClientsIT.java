@@ -37,6 +37,7 @@ class OwnClientsIT {
             properties: {replica.lag.time.max.ms: 120000}
             workload: {producers: 1, consumers: 1, rate: 20}
             min-acknowledged: 1
+            require: contract
             """)
     void onlyTheLostRecordOfACreatedTopicIsReported(Cluster cluster, Links links, Nemesis nemesis, Run run)
             throws InterruptedException, ExecutionException {

@@ -22,7 +22,8 @@ class TypedFaultsIT {
             topics =
                     @Topic(
                             name = "orders",
-                            config = {"min.insync.replicas=1", "unclean.leader.election.enable=true"}))
+                            config = {"min.insync.replicas=1", "unclean.leader.election.enable=true"}),
+            require = "contract")
     void thePartitionOfTheTutorialLosesRecords(Cluster cluster, Links links, Nemesis nemesis, Run run) {
         Partition orders = run.partition();
         Broker leader = cluster.awaitLeader(orders);

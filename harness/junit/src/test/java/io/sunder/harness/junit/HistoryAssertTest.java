@@ -12,6 +12,8 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
@@ -57,19 +59,25 @@ class HistoryAssertTest {
 
     @Test
     void aLossThatTheContractAllowsStillCountsAsALoss() {
-        assertThat(history("legal-loss-acks-1"))
-                .isValid()
-                .breaks(Guarantee.DURABILITY)
-                .upholds(Guarantee.ORDER);
-        assertThrows(
-                AssertionError.class,
-                () -> assertThat(history("legal-loss-acks-1")).breaks(Guarantee.ORDER));
-        assertThrows(
-                AssertionError.class,
-                () -> assertThat(history("legal-loss-acks-1")).upholds(Guarantee.REPLICATION));
-        assertThrows(
-                AssertionError.class,
-                () -> assertThat(history("legal-loss-acks-1")).hasNoLostWrites());
+        HistorySource source =
+                HistorySource.of(EXAMPLES.resolve("legal-loss-acks-1.jsonl")).requiring(Requirements.CONTRACT);
+        History history =
+                new History(RunResult.of(RunDirectory.of(EXAMPLES), HistoryCheck.examine(source)), outcome -> {});
+
+        assertThat(history).isValid().breaks(Guarantee.DURABILITY).upholds(Guarantee.ORDER);
+        assertThrows(AssertionError.class, () -> assertThat(history).breaks(Guarantee.ORDER));
+        assertThrows(AssertionError.class, () -> assertThat(history).upholds(Guarantee.REPLICATION));
+        assertThrows(AssertionError.class, () -> assertThat(history).hasNoLostWrites());
+    }
+
+    @Test
+    void byDefaultALossFailsAndTheMessageNamesTheSetting() {
+        String message = assertThrows(
+                        AssertionError.class,
+                        () -> assertThat(history("legal-loss-acks-1")).isValid())
+                .getMessage();
+
+        assertTrue(message.contains("cause: Your settings allow this: acks=1"), message);
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.PolledRecords;
 import io.sunder.histories.trace.TraceSummary;
@@ -34,8 +36,12 @@ class RunReportTest {
     private Path folder;
 
     private String page(Path history) throws IOException {
+        return page(history, Requirements.DEFAULT);
+    }
+
+    private String page(Path history, Requirements requirements) throws IOException {
         return RunReport.of(
-                HistoryCheck.examine(history),
+                HistoryCheck.examine(HistorySource.of(history).requiring(requirements)),
                 new ReportPreparation(),
                 history,
                 Optional.empty(),
@@ -70,8 +76,10 @@ class RunReportTest {
                         "id=\"durability\"",
                         " lost-write</b>",
                         "id=\"monotonic-reads\"");
-        assertThat(page(Path.of("../../histories/examples/legal-loss-acks-1.jsonl")))
-                .containsPattern("(?s)data-tone=\"allowed\".*<h1>[^<]* lost \\(allowed: ");
+        Path allowedLoss = Path.of("../../histories/examples/legal-loss-acks-1.jsonl");
+        assertThat(page(allowedLoss)).contains("data-tone=\"invalid\"", "Your settings allow this: acks");
+        assertThat(page(allowedLoss, Requirements.CONTRACT))
+                .containsPattern("(?s)data-tone=\"allowed\".*<h1>The contract allows a loss");
     }
 
     @Test

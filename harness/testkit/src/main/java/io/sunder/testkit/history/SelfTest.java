@@ -1,8 +1,7 @@
 package io.sunder.testkit.history;
 
-import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.Histories;
 import io.sunder.histories.history.Requirements;
-import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -151,7 +150,7 @@ public final class SelfTest {
         Path file = work.resolve(name + ".jsonl");
         try {
             history.write(file);
-            return view.apply(HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT)));
+            return view.apply(Histories.check(file, Requirements.CONTRACT));
         } finally {
             delete(file);
         }

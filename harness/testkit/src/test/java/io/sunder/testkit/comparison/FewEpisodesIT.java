@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FewEpisodesIT {
     private static final String UNCLEAN_ELECTION = """
             name: unclean
+            require: contract
             topics: [{name: orders, replicas: [[1, 2, 3]], config: {unclean.leader.election.enable: true}}]
             properties: {broker.session.timeout.ms: 700, broker.heartbeat.interval.ms: 100, replica.lag.time.max.ms: 600}
             workload: {name: log, producers: 1, consumers: 1, rate: 30}

@@ -2,6 +2,9 @@ package io.sunder.testkit.comparison;
 
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.RecordCounts;
@@ -48,8 +51,11 @@ public final class RunComparison {
         Path history = RunDirectory.of(directory).history();
         truth = RunTruth.of(directory, history);
         // The filter sees every finding, whereas the number of matches is limited.
-        verdict =
-                HistoryCheck.examine(history, finding -> !findings.add(finding)).verdict();
+        verdict = HistoryCheck.examine(
+                        history,
+                        HistoryIndex.of(HistorySource.of(history).requiring(Requirements.CONTRACT)),
+                        finding -> !findings.add(finding))
+                .verdict();
         Map<String, List<Finding>> losses = findings.stream()
                 .filter(finding -> LOSSES.contains(finding.kind()))
                 .collect(Collectors.groupingBy(finding -> finding.example().partition() + " value "

@@ -11,6 +11,7 @@ import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import io.sunder.testkit.mutant.Mutant;
@@ -66,7 +67,8 @@ class MutantsBesideBugsIT {
         for (Bug bug : bugs()) {
             for (Mutant mutant :
                     mutants().filter(one -> resembles(one, bug, savedRuns)).toList()) {
-                Scenario own = ScenarioFile.parse(mutant.name(), mutant.scenarioText());
+                Scenario own =
+                        ScenarioFile.parse(mutant.name(), mutant.scenarioText()).requiring(Requirements.CONTRACT);
                 if (own.workload().kind().equals(bug.scenario.workload().kind())) {
                     Scenario alone = ScenarioSequence.withSettingsOf(own, bug.scenario);
                     outcomes.add(examine(mutant, bug, ScenarioSequence.of(alone, own, bug.scenario), alone));

@@ -9,6 +9,8 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Availability;
@@ -27,7 +29,8 @@ class GradedRunTest {
             new UnknownReason(UnknownReason.Kind.FAULT_WITHOUT_EFFECT, "no witness of f1");
 
     private static Verdict example(String name) {
-        return HistoryCheck.check(Path.of("../../histories/examples/" + name + ".jsonl"));
+        return HistoryCheck.check(HistorySource.of(Path.of("../../histories/examples/" + name + ".jsonl"))
+                .requiring(Requirements.CONTRACT));
     }
 
     /** Returns a verdict without violations. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.testkit.history.HistoryGenerator.HistoryShape;
@@ -30,7 +32,7 @@ class HistoryGeneratorTest {
     private Verdict verdict(HistoryShape shape) {
         Path file = folder.resolve("history-" + shape.seed() + ".jsonl");
         HistoryGenerator.generate(shape).write(file);
-        return HistoryCheck.check(file);
+        return HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT));
     }
 
     @Test

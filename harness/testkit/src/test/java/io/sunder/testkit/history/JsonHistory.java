@@ -1,6 +1,7 @@
 package io.sunder.testkit.history;
 
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.ByteArrayInputStream;
@@ -158,6 +159,9 @@ public final class JsonHistory {
 
     /** Checks the history, keeping one example of each kind of anomaly. */
     public Verdict check() {
-        return HistoryCheck.check(HistorySource.of("history", "history", new ByteArrayInputStream(bytes())), 1);
+        return HistoryCheck.check(
+                HistorySource.of("history", "history", new ByteArrayInputStream(bytes()))
+                        .requiring(Requirements.CONTRACT),
+                1);
     }
 }

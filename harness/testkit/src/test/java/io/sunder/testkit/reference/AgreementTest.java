@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings;
@@ -130,7 +132,7 @@ class AgreementTest {
             GeneratedHistory history = drawn.history;
             Path file = folder.resolve(seed + ".jsonl");
             history.write(file);
-            Verdict verdict = HistoryCheck.check(file);
+            Verdict verdict = HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT));
             List<Finding> expected = new ArrayList<>();
             for (int partition = 0; partition < history.header().topics().get(0).partitions(); partition++) {
                 expected.addAll(ReferenceChecker.findings("orders-" + partition, history));

@@ -5,13 +5,15 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /** Results for tests. */
 public final class Results {
-    /** A valid history in which one record was lost with acks=1. */
+    /** A history in which one record was lost with acks=1, which its contract allows. */
     public static final Path ALLOWED_LOSS =
             Path.of(System.getProperty("sunder.home"), "histories/examples/legal-loss-acks-1.jsonl");
 
@@ -22,9 +24,12 @@ public final class Results {
         return checked(scenario, seed, ALLOWED_LOSS);
     }
 
-    /** Returns the result of a run with this history. */
+    /** Returns the result of a run with this history that requires only the contract. */
     public static RunSummary checked(String scenario, long seed, Path history) {
-        RunResult run = new RunResult(RunDirectory.of(Path.of("")), HistoryCheck.check(history), List.of());
+        RunResult run = new RunResult(
+                RunDirectory.of(Path.of("")),
+                HistoryCheck.check(HistorySource.of(history).requiring(Requirements.CONTRACT)),
+                List.of());
         return RunSummary.of(new RunKey(scenario, seed), ExpectedVerdict.VALID, run)
                 .withRunPath("");
     }

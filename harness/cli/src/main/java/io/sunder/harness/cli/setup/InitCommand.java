@@ -68,6 +68,9 @@ public final class InitCommand implements Runnable {
               rate: 200
               producer: {acks: all}
 
+            # A lost write, or a consumer that goes back, fails the run, even if the settings allow it. To require more:
+            # require: [no-duplicates, order]
+
             # The workload ends shortly after the last fault, and at the latest at the time limit.
             time-limit: 1m30s
             after-last-heal: 5s

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.histories.Histories;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
@@ -123,12 +125,23 @@ class TerminalSummaryTest {
     }
 
     @Test
+    void byDefaultALossFailsAndItsCauseNamesTheSetting() {
+        List<String> lines = TerminalVerdict.of(HistoryCheck.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl")))
+                .lines(200, false);
+
+        assertThat(lines.get(0)).endsWith("  1 of 3 acknowledged records was lost");
+        assertThat(lines.get(2)).endsWith(" Your settings allow this: acks=1");
+    }
+
+    @Test
     void anAllowedLossComesFirstInAmberAndIsFollowedByItsCauseAndAllGuarantees() {
-        TerminalSummary summary = TerminalVerdict.of(HistoryCheck.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl")));
+        TerminalSummary summary =
+                TerminalVerdict.of(Histories.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl"), Requirements.CONTRACT));
         List<String> lines = summary.lines(200, false);
 
         assertThat(summary.lines(200, true).get(0)).startsWith(Colour.YELLOW.paint("ALLOWED", true));
-        assertThat(lines.get(0)).matches("ALLOWED  1 of \\d+ acknowledged records was lost \\(allowed: acks=1\\)");
+        assertThat(lines.get(0))
+                .matches("ALLOWED  the contract allows a loss \\(acks=1\\): 1 of \\d+ acknowledged records was lost");
         assertThat(lines.get(1)).startsWith("cause     ");
         assertThat(lines)
                 .filteredOn(line -> line.matches("  \\S.*"))
