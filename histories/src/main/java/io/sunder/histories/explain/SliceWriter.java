@@ -1,6 +1,7 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.history.RequirementsJson;
 import io.sunder.histories.history.read.HistoryLines;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,7 +54,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     @Override
     public void header(byte[] bytes, int length) throws IOException {
         ObjectNode header = (ObjectNode) MAPPER.readTree(bytes, 0, length);
-        historyIndex.requirements().writeTo(header);
+        RequirementsJson.write(historyIndex.requirements(), header);
         header.set("slice", origin);
         originWritten = true;
         line(header);

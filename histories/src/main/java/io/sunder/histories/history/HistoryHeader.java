@@ -175,7 +175,7 @@ public record HistoryHeader(
         node.put("target", target);
         started.ifPresent(start -> node.put("started", start.toString()));
         node.set("contract", ContractJson.write(contract));
-        requirements.writeTo(node);
+        RequirementsJson.write(requirements, node);
         ArrayNode all = node.putArray("topics");
         for (HeaderTopic topic : topics) {
             ObjectNode entry = all.addObject()
@@ -224,7 +224,7 @@ public record HistoryHeader(
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
         Contract contract = contract(node);
-        Requirements requirements = Requirements.ofHeader(node);
+        Requirements requirements = RequirementsJson.read(node);
         return new HistoryHeader(
                 StrictJson.field(node, "run", String.class).orElse(""),
                 StrictJson.field(node, "seed", Long.class).orElse(0L),

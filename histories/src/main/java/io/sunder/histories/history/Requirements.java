@@ -1,6 +1,5 @@
 package io.sunder.histories.history;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,9 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a history must satisfy besides its contract, which always applies: the guarantees that must hold whatever the
@@ -161,32 +157,8 @@ public final class Requirements {
                 ContractOverrides.ofJson(settings.toJson().setAll(other.settings.toJson())));
     }
 
-    /**
-     * Reads the fields {@code require} and {@code assume} of a header, and the {@code claim} of an older one, which had
-     * both in one object.
-     *
-     * @throws IllegalArgumentException if any part is unknown, since it would pass without being checked
-     */
-    static Requirements ofHeader(JsonNode header) {
-        ObjectNode claim = StrictJson.field(header, "claim", ObjectNode.class)
-                .map(ObjectNode::deepCopy)
-                .orElseGet(JsonNodeFactory.instance::objectNode);
-        List<String> words = new ArrayList<>(StrictJson.list(header, "require", String.class));
-        words.addAll(StrictJson.list(claim, "guarantees", String.class));
-        ObjectNode fields = claim.without("guarantees");
-        StrictJson.field(header, "assume", ObjectNode.class).ifPresent(fields::setAll);
-        fields.propertyNames().forEach(ContractJson::requireField);
-        return parse(words).and(assuming(ContractOverrides.ofJson(fields)));
-    }
-
-    /** Sets {@code "require":["contract","order"]} and {@code "assume":{"acks":"all"}} in an object, unless empty. */
-    public void writeTo(ObjectNode node) {
-        if (!written().isEmpty()) {
-            written().forEach(node.putArray("require")::add);
-        }
-        if (!settings.isEmpty()) {
-            node.set("assume", settings.toJson());
-        }
+    ContractOverrides settings() {
+        return settings;
     }
 
     @Override

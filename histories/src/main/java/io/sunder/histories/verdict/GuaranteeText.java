@@ -129,11 +129,11 @@ public final class GuaranteeText {
         if (outcome == Outcome.UNKNOWN) {
             clauses.add("the evidence is insufficient");
         }
-        if (!losses.isEmpty()) {
-            clauses.add("the contract allows a loss (" + abbreviated(permissions(losses)) + "): "
-                    + (records.lost() > 0 ? loss(records) : describe(losses.get(0))));
-        } else if (records.lost() > 0) {
-            clauses.add(loss(records));
+        if (records.lost() > 0) {
+            String permission = "the contract allows a loss (" + abbreviated(permissions(losses)) + "): ";
+            clauses.add((losses.isEmpty() ? "" : permission) + loss(records));
+        } else if (!losses.isEmpty()) {
+            clauses.add(describe(losses.get(0)) + allowedBy(permissions(losses)));
         }
         if (!duplicates.isEmpty()) {
             clauses.add(summary(duplicates, records) + allowedBy(permissions(duplicates)));

@@ -3,6 +3,7 @@ package io.sunder.histories.verdict;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.ProvenanceJson;
+import io.sunder.histories.history.RequirementsJson;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
@@ -64,7 +65,7 @@ public final class VerdictJson {
         ObjectNode operations = node.putObject("operations");
         verdict.operations().forEach((f, counts) -> operation(operations.putObject(f), counts));
         node.set("contract", ContractJson.write(verdict.contract()));
-        verdict.requirements().writeTo(node);
+        RequirementsJson.write(verdict.requirements(), node);
 
         verdict.topicContracts()
                 .forEach((topic, contract) -> node.withObjectProperty("topic-contracts")

@@ -233,10 +233,9 @@ class EffectiveSettingsTest {
     private Verdict verdict(String headerFields) throws IOException, InterruptedException {
         String text = "{'format':'sunder-history/1'," + headerFields + "}\n" + String.join("\n", events) + "\n";
         Path file = Files.writeString(directory.resolve("history.jsonl"), text.replace('\'', '"'));
-        Verdict verdict = HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT));
-        assertEquals(
-                verdict,
-                MultiPassCheck.check(HistorySource.of(file), Findings.DEFAULT_EXAMPLES, directory, 1, line -> {}));
+        HistorySource source = HistorySource.of(file).requiring(Requirements.CONTRACT);
+        Verdict verdict = HistoryCheck.check(source);
+        assertEquals(verdict, MultiPassCheck.check(source, Findings.DEFAULT_EXAMPLES, directory, 1, line -> {}));
         return verdict;
     }
 }

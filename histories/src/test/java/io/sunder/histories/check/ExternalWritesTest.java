@@ -141,7 +141,7 @@ class ExternalWritesTest {
                 verdict.clients().orElseThrow().firstLoss().orElseThrow());
         assertTrue(coverage(verdict).endsWith("were checked, and 6 were LOST"));
         assertTrue(
-                verdict.guarantees().headline().startsWith("6 of 10 acknowledged records were lost (allowed: acks=1)"),
+                verdict.guarantees().headline().startsWith("the contract allows a loss (acks=1): 6 of 10 acknowledged"),
                 verdict.guarantees()::headline);
     }
 
@@ -171,7 +171,8 @@ class ExternalWritesTest {
         Verdict verdict = check(plain(0, 8));
 
         assertEquals("invalid: lost-write violation 3", summary(verdict));
-        HistorySource source = HistorySource.of(directory.resolve("history.jsonl"));
+        HistorySource source =
+                HistorySource.of(directory.resolve("history.jsonl")).requiring(Requirements.CONTRACT);
         assertEquals(verdict, MultiPassCheck.check(source, 10, directory, 1, line -> {}));
     }
 

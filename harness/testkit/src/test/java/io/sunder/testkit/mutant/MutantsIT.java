@@ -9,6 +9,7 @@ import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.testkit.defect.Attribution;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ class MutantsIT {
     void itsScenarioShowsAViolationThatTheControlDoesNotHave(Mutant mutant) {
         List<String> defects = List.of(mutant.name());
         Scenario written = ScenarioFile.parse(
-                mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects));
+                        mutant.name(), mutant.scenarioText(), DefectCatalogue.plant(Overrides.NONE, defects))
+                .requiring(Requirements.CONTRACT);
         List<String> misses = new ArrayList<>();
         for (int i = 0; i < SEEDS; i++) {
             Scenario scenario = written.withSeed(written.seed() + i);
