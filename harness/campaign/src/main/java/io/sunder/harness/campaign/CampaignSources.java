@@ -123,7 +123,7 @@ final class CampaignSources {
     PlannedRun plan(RunKey planned) {
         RunSettings settings = Objects.requireNonNull(byName.get(planned.scenario()));
         Scenario seeded = settings.scenario().withSeed(planned.seed());
-        String text = "# as run by: sunder run, in a campaign\n" + settings.text();
+        String text = "# as run by a campaign of 'sunder run'\n" + settings.text();
         return new PlannedRun(planned, settings.withScenario(seeded, text));
     }
 

@@ -163,7 +163,7 @@ class OverridesTest {
     @Test
     void onlyTheFaultsAndTriggersReferToRenamedPartitions() {
         String text = """
-                topics: [{name: a}, {name: b}]
+                topics: [{name: a, partitions: 2}, {name: b, partitions: 2}]
                 properties: {broker.rack: a-0}
                 faults: [{when: {isr-shrunk: %s}, kill: leader(%<s)}, {at: 1s, kill: leader(a-1)}]
                 """;

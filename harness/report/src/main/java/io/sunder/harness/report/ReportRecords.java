@@ -185,7 +185,7 @@ final class ReportRecords {
             notes.add("All " + HtmlTemplates.grouped(withFindings)
                     + " record anomalies are counted and drawn as bars; the first "
                     + HtmlTemplates.grouped(MAX_WITH_FINDINGS)
-                    + " can be traced here. Use sunder explain for the others.");
+                    + " can be traced here. Use 'sunder explain' for the others.");
         }
         return notes;
     }

@@ -74,7 +74,7 @@ public final class ConfirmationRuns {
 
     static String describe(Proportion rate, List<RunSummary> replays, List<String> omittedFaults) {
         if (replays.isEmpty()) {
-            return "not tried on " + nodes() + ", because the hunt ended; use sunder replay --runtime "
+            return "not tried on " + nodes() + ", because the hunt ended; use sunder replay RUN --runtime "
                     + Runtimes.byDefault().name();
         }
         if (rate.runs() == 0) {

@@ -129,7 +129,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
     }
 
     /** Returns the command that runs a scenario with the {@code run} settings of a recorded schedule. */
-    static String command(Path scenario, Map<String, String> settings) {
+    public static String command(Path scenario, Map<String, String> settings) {
         StringBuilder command = new StringBuilder("sunder run ").append(HtmlTemplates.shellQuote(scenario.toString()));
         ClusterRuntime runtime = ScheduleFile.runtime(settings);
         if (!Runtimes.isDefault(runtime)) {
