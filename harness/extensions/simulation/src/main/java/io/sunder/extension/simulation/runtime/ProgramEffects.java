@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProgramEffects implements SocketObserver, MountedFiles {
     private static final Pattern JDK = Pattern.compile(
-            "(java|jdk|sun|io\\.sunder\\.(simulator|harness\\.(runtime\\.simulation|application)))\\..*");
+            "(java|jdk|sun|io\\.sunder\\.(simulator|extension\\.(simulation|application\\.[a-z]+)))\\..*");
     private static final Pattern CLIENTS = Pattern.compile("org\\.apache\\.kafka\\.(clients|common)\\..*");
 
     private static final int MAX_FRAMES = 8;
