@@ -42,6 +42,7 @@ class ScenarioWriterTest {
             min-acknowledged: 7
             unavailable-limit: 1500ms
             seed: -9
+            require: [contract, order]
             contract: {acks: all}
             faults:
               - {at: 1s, cut: 2>1, for: 2s}

@@ -94,8 +94,11 @@ public final class Symptom {
 
     /** Returns this symptom, but not shown by a result whose settings allow all of its violations. */
     Symptom forbiddenBySettings() {
-        return new Symptom(
-                description, test.and(result -> !signatures(result).allMatch(Signature::isAllowedBySettings)));
+        return new Symptom(description, test.and(Predicate.not(Symptom::hasOnlyAllowedViolations)));
+    }
+
+    private static boolean hasOnlyAllowedViolations(RunSummary result) {
+        return signatures(result).findAny().isPresent() && signatures(result).allMatch(Signature::isAllowedBySettings);
     }
 
     private static Stream<Signature> signatures(RunSummary result) {

@@ -82,6 +82,16 @@ class SavedRunTest {
     }
 
     @Test
+    void aLossThatOnlyTheRequirementsForbidDoesNotReproduceABrokenPromise() {
+        RunResult result = RunResult.of(RunDirectory.of(first), HistoryCheck.examine(Results.ALLOWED_LOSS));
+        RunSummary allowed = RunSummary.of(new RunKey("s", 1), ExpectedVerdict.VALID, result);
+
+        assertTrue(Symptom.of(AnomalyKind.LOST_WRITE).isShownBy(allowed));
+        assertFalse(
+                SavedRun.open("latest", store).symptom(AnomalyKind.LOST_WRITE).isShownBy(allowed));
+    }
+
+    @Test
     void aMissingOrIncompleteRunIsRefusedWithAReason() throws IOException {
         Path broken = Files.createDirectories(store.resolve("s/broken"));
         Files.writeString(broken.resolve("scenario.yaml"), "name: s");

@@ -90,6 +90,12 @@ class ScenarioEpisodesTest {
         return episodes(text).stream().flatMap(episode -> episode.faults().stream());
     }
 
+    @Test
+    void anEpisodeDropsTheDefaultRequirementsAndKeepsTheWrittenOnes() {
+        assertThat(episodes(GROUP + "require: order"))
+                .allMatch(episode -> episode.requirements().written().equals(List.of("contract", "order")));
+    }
+
     private static Stream<String> awaitedApis(Stream<FaultSpec> faults) {
         return faults.flatMap(fault -> fault.anchor().event().stream())
                 .map(event -> event.filter().api())

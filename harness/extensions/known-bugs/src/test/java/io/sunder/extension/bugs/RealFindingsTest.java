@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,16 @@ class RealFindingsTest {
 
         assertThat(tickets(checked, Optional.of(run))).containsExactly(ticket);
         assertThat(tickets(checked, Optional.empty())).containsExactly("new");
+    }
+
+    @Test
+    void aLossThatTheSettingsAllowHasASignatureOfItsOwn() {
+        CheckedHistory checked = HistoryCheck.examine(Path.of("../../../histories/examples/unclean-election.jsonl"));
+
+        assertThat(Signatures.of(checked, Optional.empty()))
+                .isNotEmpty()
+                .allMatch(group -> group.signature().isAllowedBySettings()
+                        && group.signature().bugs().isEmpty());
     }
 
     /** Broker 1 leads in epochs 0 and 2, and commits the offsets 27 to 29, which broker 3 lacked in epoch 1. */
