@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.Histories;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings;
@@ -54,6 +56,12 @@ class MultiPassCheckTest {
         return found;
     }
 
+    /** Compares the verdicts by the default requirements, and returns that by the contract, which names the plant. */
+    private Verdict byContract(GeneratedHistory history, int seed) throws Exception {
+        same(history, seed);
+        return Histories.check(folder.resolve(seed + ".jsonl"), Requirements.CONTRACT);
+    }
+
     private Verdict same(GeneratedHistory history, int seed) throws Exception {
         Path file = folder.resolve(seed + ".jsonl");
         history.write(file);
@@ -95,7 +103,7 @@ class MultiPassCheckTest {
             if (shape.partitions() > 1 && mutator.suits(shape)) {
                 Optional<Mutator.Mutation> planted = mutator.mutate(HistoryGenerator.generate(shape), new Random(seed));
                 found += planted.isPresent()
-                                && same(planted.get().history(), seed).count(kind) > 0
+                                && byContract(planted.get().history(), seed).count(kind) > 0
                         ? 1
                         : 0;
             }
