@@ -225,7 +225,7 @@ public final class Campaign {
                 .collect(Collectors.joining(","));
     }
 
-    /** Continues the undecided findings of the cache, and those in the results that the cache lacks. */
+    /** Continues the pending findings of the cache, and those in the results that the cache lacks. */
     private static void resumeComparison(
             List<PlannedRun> plannedRuns, ResultFile results, ReferenceBuild.Session comparison) {
         comparison.resume();
@@ -236,7 +236,7 @@ public final class Campaign {
         }
     }
 
-    /** A finding is saved first. If the campaign is killed during the comparison, it stays undecided. */
+    /** A finding is saved first. If the campaign is killed during the comparison, it stays pending. */
     private static RunSummary compare(
             PlannedRun planned,
             RunSummary result,

@@ -9,7 +9,7 @@ import java.util.Optional;
 public interface ComparedJob {
 
     /**
-     * Returns a name such as {@code hunt 1/4}. Only a job with the same name continues this one's undecided findings.
+     * Returns a name such as {@code hunt 1/4}. Only a job with the same name continues this one's pending findings.
      */
     String name();
 
@@ -31,7 +31,7 @@ public interface ComparedJob {
     Baseline baseline();
 
     /**
-     * Saves a result that the comparison has produced, or that an earlier job has left undecided.
+     * Saves a result that the comparison has produced, or that an earlier job has left pending.
      *
      * @return the result under its key in this job, which none of the job's own runs has
      */

@@ -27,12 +27,12 @@ public interface ReferenceBuild {
 
     /** The comparisons of one job. Thread-safe. */
     interface Session {
-        /** Takes up the undecided findings of earlier jobs, and adds those that the results lack. */
+        /** Takes up the pending findings of earlier jobs, and adds those that the results lack. */
         void resume();
 
         /**
          * Returns a result whose findings are split by cause, and have their first answers: recognized bugs of the
-         * reference are pre-existing, and the other new findings are undecided. Its run must still exist.
+         * reference are presumed, and the other new findings are pending. Its run must still exist.
          */
         RunSummary prepare(RunSummary result);
 

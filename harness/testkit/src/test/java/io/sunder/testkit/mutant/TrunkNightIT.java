@@ -43,7 +43,7 @@ class TrunkNightIT {
 
         String output = compare(trunk, "hunt", "--budget=" + BUDGET.toSeconds() + "s", "--without=known-bugs");
 
-        assertThat(outcome()).as(output).isIn("passed", "undecided");
+        assertThat(outcome()).as(output).isIn("passed", "pending");
         assertThat(output)
                 .contains(
                         "the producer and the consumer of this build were not tested",

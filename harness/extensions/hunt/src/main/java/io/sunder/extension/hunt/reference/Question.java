@@ -22,7 +22,7 @@ final class Question {
     /** Whether the run that found it is in the job's directory. */
     final boolean hasRun;
 
-    /** Whether an earlier job has left it undecided. */
+    /** Whether an earlier job has left it pending. */
     final boolean carried;
 
     ReferenceAnswer answer;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What earlier jobs have learned about a reference, and which of their findings are still undecided. The name of its
+ * What earlier jobs have learned about a reference, and which of their findings are still pending. The name of its
  * file depends on the reference's jars and on Sunder's build, so a change of either starts afresh.
  *
  * @param scenarios the most recently used first
@@ -38,11 +38,11 @@ record ReferenceCache(List<Entry> scenarios) {
             List<ComparedRun> ofReference,
             String build,
             List<ComparedRun> ofBuild,
-            List<Undecided> undecided) {}
+            List<Pending> pending) {}
 
     /** The seed of a run, and its result as in {@code results.jsonl}. */
-    record Undecided(long seed, JsonNode result) {
-        Undecided {
+    record Pending(long seed, JsonNode result) {
+        Pending {
             ResultFile.fromJson(result); // rejects a damaged file while it is read
         }
     }
@@ -80,13 +80,13 @@ record ReferenceCache(List<Entry> scenarios) {
 
     /**
      * Adds entries to a file, which jobs for other builds may share. They replace those of the same scenario and work.
-     * If there are too many, those without an undecided finding go first.
+     * If there are too many, those without a pending finding go first.
      */
     static void add(Path file, List<Entry> newer) {
         Set<List<String>> seen = new HashSet<>();
         List<Entry> all = Stream.concat(newer.stream(), read(file).scenarios.stream())
                 .filter(entry -> seen.add(List.of(entry.fingerprint, entry.origin.work())))
-                .sorted(Comparator.comparing(entry -> entry.undecided.isEmpty()))
+                .sorted(Comparator.comparing(entry -> entry.pending.isEmpty()))
                 .limit(MAX_SCENARIOS)
                 .toList();
         RunException.wrapIo(

@@ -3,7 +3,7 @@ package io.sunder.extension.hunt.reference;
 import io.sunder.extension.hunt.reference.Finding.Part;
 import io.sunder.extension.hunt.reference.Questions.Run;
 import io.sunder.extension.hunt.reference.ReferenceCache.Entry;
-import io.sunder.extension.hunt.reference.ReferenceCache.Undecided;
+import io.sunder.extension.hunt.reference.ReferenceCache.Pending;
 import io.sunder.harness.campaign.ComparedJob;
 import io.sunder.harness.campaign.Origin;
 import io.sunder.harness.campaign.ReferenceBuild;
@@ -91,12 +91,12 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
     public synchronized void resume() {
         for (Entry entry : cache.scenarios()) {
             Optional<RunSettings> settings =
-                    entry.undecided().isEmpty() ? Optional.empty() : job.recreate(entry.origin());
+                    entry.pending().isEmpty() ? Optional.empty() : job.recreate(entry.origin());
             if (settings.isPresent()
                     && new ComparedScenario(reference, entry.origin(), settings.get())
                             .fingerprint.equals(entry.fingerprint())) {
                 ComparedScenario scenario = scenario(entry.origin(), settings.get());
-                entry.undecided()
+                entry.pending()
                         .forEach(each -> resumed(ResultFile.fromJson(each.result()))
                                 .ifPresent(result -> ask(result, scenario, each.seed(), true)));
             }
@@ -345,18 +345,18 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
                             scenario.ofReference,
                             Objects.requireNonNull(builds.get(scenario)),
                             scenario.ofBuild,
-                            undecided(scenario)))
+                            pending(scenario)))
                     .toList();
             ReferenceCache.add(reference.cacheFile(job.name()), entries);
         }
     }
 
     /**
-     * Returns one result for each kind of finding of a scenario that is a regression, or is undecided unless the next
+     * Returns one result for each kind of finding of a scenario that is a regression, or is pending unless the next
      * job could add little. The next job may not come across a rare regression by itself.
      */
-    private List<Undecided> undecided(ComparedScenario scenario) {
-        Map<Map.Entry<ComparedCause, Set<AnomalyKind>>, Undecided> byKind = new LinkedHashMap<>();
+    private List<Pending> pending(ComparedScenario scenario) {
+        Map<Map.Entry<ComparedCause, Set<AnomalyKind>>, Pending> byKind = new LinkedHashMap<>();
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             RunSummary result = Objects.requireNonNull(latest.get(question.key));
@@ -365,7 +365,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
             if (continued || question.answer == ReferenceAnswer.REGRESSION) {
                 byKind.putIfAbsent(
                         Map.entry(question.cause(), question.finding.sizes().keySet()),
-                        new Undecided(question.seed, ResultFile.toJson(result)));
+                        new Pending(question.seed, ResultFile.toJson(result)));
             }
         }
         return byKind.values().stream().distinct().toList();
