@@ -7,6 +7,7 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.OptionGroup;
 import io.sunder.harness.cli.option.RunOptions;
@@ -141,7 +142,7 @@ final class CampaignRun {
                     new ParallelRunner(shutdown.runs()),
                     new CampaignOutput(console, new TimeBudget(budget), shutdown::exitWith));
             CampaignOutput.print(directory, report, console);
-            return shutdown.exitWith(CampaignOutput.exitCode(report));
+            return shutdown.exitWith(ExitCode.of(report.decision()));
         }
     }
 

@@ -30,7 +30,7 @@ final class DryRun {
     DryRun(RunOptions options, DebugOptions debug) {
         this.options = options;
         this.debug = debug;
-        options.overrides.trust.onlyInspect();
+        options.trust.onlyInspect();
     }
 
     /** Prints the result for each file, directory or name from the library, and returns the exit code. */

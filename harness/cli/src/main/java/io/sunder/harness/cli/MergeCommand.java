@@ -3,6 +3,7 @@ package io.sunder.harness.cli;
 import io.sunder.harness.campaign.HuntProvider;
 import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.extension.BundledExtensions.Term;
@@ -64,7 +65,7 @@ final class MergeCommand implements Callable<Integer> {
                     hunt -> Extensions.required(HuntProvider.class, Term.COMMAND, "hunt")
                             .merge(hunt, shards, directory, console));
             CampaignOutput.print(directory, report, console);
-            return CampaignOutput.exitCode(report);
+            return ExitCode.of(report.decision());
         }
     }
 }

@@ -1,18 +1,81 @@
 package io.sunder.harness.cli.option;
 
+import io.sunder.harness.broker.Target;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.random.NemesisKind;
+import io.sunder.harness.fault.random.NemesisKinds;
+import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioWarnings;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.verdict.Printable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that {@code run} and {@code up} share. */
+/** The options of the commands that run a scenario: what they override in it, and where and how it runs. */
 public final class RunOptions {
     @Mixin
-    public ScenarioOverrides overrides = new ScenarioOverrides();
+    private TargetOptions target = new TargetOptions();
+
+    @Option(
+            names = "--adapt",
+            description =
+                    "Adapt the scenario to the target's capabilities, and print the changes: use fewer brokers, move faults from broker links to client links, skip unsupported faults.")
+    private boolean adapt;
+
+    @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers.")
+    private Optional<Integer> brokers = Optional.empty();
+
+    @Option(names = "--controllers", paramLabel = "N", description = "Number of controllers.")
+    private Optional<Integer> controllers = Optional.empty();
+
+    @Option(
+            names = "--time-limit",
+            paramLabel = "TIME",
+            description = "How long clients and faults run, such as 45s. Every fault must start before that.")
+    private Optional<Duration> timeLimit = Optional.empty();
+
+    @Option(
+            names = "--client",
+            paramLabel = "CLIENT",
+            description = "The client under test: java, java:VERSION, or the command of a client program.")
+    private Optional<String> client = Optional.empty();
+
+    @Option(names = "--rate", paramLabel = "N", description = "Sends per second in total; 0 means no limit.")
+    private Optional<Integer> rate = Optional.empty();
+
+    @Option(names = "--producers", paramLabel = "N", description = "Number of producers.")
+    private Optional<Integer> producers = Optional.empty();
+
+    @Option(
+            names = "--nemesis",
+            paramLabel = "KIND",
+            split = ",",
+            description = "Random faults of these kinds, drawn from the seed, instead of the scenario's:"
+                    + " ${COMPLETION-CANDIDATES}; separated by commas (see 'sunder list nemeses').",
+            completionCandidates = NemesisNames.class)
+    private List<NemesisKind> nemesis = new ArrayList<>();
+
+    @Option(
+            names = "--nemesis-interval",
+            paramLabel = "TIME",
+            description = "Mean time between random faults, of --nemesis or of the scenario (default: 5s).")
+    private Optional<Duration> nemesisInterval = Optional.empty();
+
+    @Mixin
+    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+
+    @Mixin
+    public TrustOption trust = new TrustOption();
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed for all random choices of the run.")
     private Optional<Long> seed = Optional.empty();
@@ -23,14 +86,58 @@ public final class RunOptions {
     @Mixin
     public RuntimeOptions runtime = new RuntimeOptions();
 
-    /** Returns what the options, including the seed, change in a scenario's YAML. */
-    public Overrides all() {
-        return overrides.overrides().setIfGiven("--seed", seed, "seed");
+    /** Returns whether the options ask for random faults. */
+    public boolean hasNemesis() {
+        return !nemesis.isEmpty() || nemesisInterval.isPresent();
     }
 
-    /** Like {@link ScenarioOverrides#parse}, with the seed. */
+    /** Returns what the options change in a scenario's YAML. */
+    public Overrides overrides() {
+        Requirements required = requirements.requirements();
+        Overrides all = target.overrides();
+        if (!nemesis.isEmpty()) {
+            all = all.nemesis(
+                    "--nemesis", nemesis.stream().map(NemesisKind::label).toList());
+        }
+        return all.setIfGiven("--brokers", brokers, "brokers")
+                .setIfGiven("--controllers", controllers, "controllers")
+                .setIfGiven("--time-limit", timeLimit, "time-limit")
+                .setIfGiven("--client", client, "workload", "client")
+                .setIfGiven("--rate", rate, "workload", "rate")
+                .setIfGiven("--producers", producers, "workload", "producers")
+                .setIfGiven("--nemesis-interval", nemesisInterval, "nemesis", "interval")
+                .require("--require", required.written())
+                .assume("--contract", required.assumed())
+                .setIfGiven("--seed", seed, "seed");
+    }
+
+    /**
+     * Parses a scenario with the options applied, and prints its warnings.
+     *
+     * @param source the scenario's file, or its name
+     * @throws ScenarioException if it is invalid, or lacks the user's consent
+     */
     public Scenario parse(String source, String text) {
-        return overrides.parse(source, text, all());
+        Scenario scenario = trust.parse(source, text, overrides());
+        printWarnings(scenario);
+        return adapt
+                ? UsageException.wrapInvalid(
+                        () -> Adaptation.of(scenario, change -> System.err.println("adapted   " + change)))
+                : scenario;
+    }
+
+    /**
+     * Prints the {@link ScenarioWarnings}. They go to standard error, so that no option for quiet output hides them.
+     */
+    public static void printWarnings(Scenario scenario) {
+        Target tested;
+        try {
+            tested = Target.parse(scenario.target());
+        } catch (IllegalArgumentException e) {
+            return; // reported together with the other settings of the cluster
+        }
+        ScenarioWarnings.of(scenario, tested)
+                .forEach(warning -> System.err.println(Printable.line("sunder: warning: " + warning)));
     }
 
     /** Returns the settings of a run, or throws a usage error if its cluster or images are invalid. */
@@ -46,5 +153,13 @@ public final class RunOptions {
             settings.cluster();
             return settings;
         });
+    }
+
+    /** The nemesis names for help and completion. */
+    static final class NemesisNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return NemesisKinds.labels().iterator();
+        }
     }
 }

@@ -6,9 +6,10 @@ import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.cli.CampaignOutput;
 import io.sunder.harness.cli.Subcommand;
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
+import io.sunder.harness.cli.option.RunOptions;
 import io.sunder.harness.cli.option.RuntimeOptions;
-import io.sunder.harness.cli.option.ScenarioOverrides;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.TargetOptions;
 import io.sunder.harness.cli.option.TrustOption;
@@ -167,7 +168,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
             return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());
         }
         Scenario read = trust.parse(scenario.get(), ScenarioLibrary.resolve(scenario.get()), target.overrides());
-        ScenarioOverrides.printWarnings(read);
+        RunOptions.printWarnings(read);
         return read;
     }
 
@@ -199,7 +200,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
             console.progress("writing the summaries");
             CampaignReport report = hunt.summarize();
             CampaignOutput.print(folder, report, console);
-            return shutdown.exitWith(CampaignOutput.exitCode(report));
+            return shutdown.exitWith(ExitCode.of(report.decision()));
         } catch (IOException e) {
             throw new RunException("the hunt's files cannot be used: " + IoReason.of(e), e);
         }

@@ -102,11 +102,10 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                     return shutdown.exitWith(ExitCode.of(withoutCrash));
                 }
                 directory = first.directory().path();
-            } else if (!options.all().isEmpty()) {
+            } else if (!options.overrides().isEmpty()) {
                 throw new UsageException("a run continues with its own settings; to change them, name its scenario");
             }
-            SavedRun saved =
-                    SavedRun.open(directory.toString(), directory, options.overrides.trust.policy(), Overrides.NONE);
+            SavedRun saved = SavedRun.open(directory.toString(), directory, options.trust.policy(), Overrides.NONE);
             saved.runtime().prepare(console);
             CrashSweep sweep = new CrashSweep(saved, all, new ParallelRunner(shutdown.runs()), console);
             Optional<Conclusion> conclusion = sweep.execute();
@@ -123,7 +122,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
 
     private RunResult runWithoutCrash(OngoingRuns runs, Console console) throws InterruptedException {
         Scenario written = options.parse(scenario, ScenarioLibrary.resolve(scenario));
-        if (options.overrides.hasNemesis() && !keepFaults) {
+        if (options.hasNemesis() && !keepFaults) {
             throw new UsageException(
                     "--nemesis needs --keep-faults; otherwise a backlog and slow sends replace all faults");
         }
