@@ -62,13 +62,12 @@ public record HistoryHeader(
         this(run, seed, target, contract, requirements, topics, expectations, started, provenance, Optional.empty());
     }
 
-    /** Creates a header without a start time, whose assumed contract replaces every field of the effective one. */
+    /** Creates a header with the default requirements, and without a start time. */
     public HistoryHeader(
             String run,
             long seed,
             String target,
             Contract contract,
-            Optional<Contract> assumed,
             List<HeaderTopic> topics,
             Expectations expectations) {
         this(
@@ -76,7 +75,7 @@ public record HistoryHeader(
                 seed,
                 target,
                 contract,
-                Requirements.assuming(assumed.map(ContractOverrides::all).orElse(ContractOverrides.NONE)),
+                Requirements.DEFAULT,
                 topics,
                 expectations,
                 Optional.empty(),
@@ -85,17 +84,9 @@ public record HistoryHeader(
 
     /** Returns a copy with the given wall-clock time as time 0. */
     public HistoryHeader startedAt(Instant start) {
+        Optional<Instant> time = Optional.of(start);
         return new HistoryHeader(
-                run,
-                seed,
-                target,
-                contract,
-                requirements,
-                topics,
-                expectations,
-                Optional.of(start),
-                provenance,
-                application);
+                run, seed, target, contract, requirements, topics, expectations, time, provenance, application);
     }
 
     /** Returns the name by which a protocol trace refers to this history: the run, and the time of its start. */
@@ -104,33 +95,17 @@ public record HistoryHeader(
     }
 
     /** Returns a copy for a run that tests an application. */
-    public HistoryHeader with(ApplicationContract tested) {
+    public HistoryHeader with(ApplicationContract contractOfApplication) {
+        Optional<ApplicationContract> tested = Optional.of(contractOfApplication);
         return new HistoryHeader(
-                run,
-                seed,
-                target,
-                contract,
-                requirements,
-                topics,
-                expectations,
-                started,
-                provenance,
-                Optional.of(tested));
+                run, seed, target, contract, requirements, topics, expectations, started, provenance, tested);
     }
 
     /** Returns a copy with further requirements. */
     public HistoryHeader requiring(Requirements more) {
+        Requirements both = requirements.and(more);
         return new HistoryHeader(
-                run,
-                seed,
-                target,
-                contract,
-                requirements.and(more),
-                topics,
-                expectations,
-                started,
-                provenance,
-                application);
+                run, seed, target, contract, both, topics, expectations, started, provenance, application);
     }
 
     /** Returns the contract to check against: the effective one, with the assumed fields replaced. */

@@ -86,7 +86,7 @@ public final class VerdictText {
         rendering.operations(verdict);
         if (!verdict.requirements().words().isEmpty()) {
             rendering.line("  required: "
-                    + String.join(", ", verdict.requirements().words()) + "; the configuration gives "
+                    + verdict.requirements() + "; the configuration gives "
                     + guarantees(verdict.contract()));
         }
         rendering.topicContracts(verdict);

@@ -33,7 +33,7 @@ class StatedAcksTest {
     @TempDir
     Path directory;
 
-    private Optional<Contract> assumed = Optional.empty();
+    private Requirements assumed = Requirements.DEFAULT;
 
     @Test
     void anAcksAllLossIsAViolationUnderAnAcksOneContract() {
@@ -54,7 +54,7 @@ class StatedAcksTest {
 
     @Test
     void anAssumedContractOverridesTheAcksOfAllSends() {
-        assumed = Optional.of(Contract.strictest());
+        assumed = Requirements.assuming(Map.of("acks", "all"));
         assertEquals(Map.of("lost-write", "violation"), kinds(lossAfterChangeOfLeader(Acks.LEADER, Acks.LEADER)));
     }
 
@@ -62,13 +62,13 @@ class StatedAcksTest {
     private Verdict lossAfterChangeOfLeader(Acks contract, Acks stated) {
         Path file = directory.resolve("history.jsonl");
         HistoryHeader header = new HistoryHeader(
-                "run-1",
-                1,
-                "kafka:4.4.0",
-                Contract.strictest().withAcks(contract),
-                assumed,
-                List.of(new HeaderTopic("orders", 1, 3)),
-                Expectations.none());
+                        "run-1",
+                        1,
+                        "kafka:4.4.0",
+                        Contract.strictest().withAcks(contract),
+                        List.of(new HeaderTopic("orders", 1, 3)),
+                        Expectations.none())
+                .requiring(assumed);
         try (HistoryRecorder recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet)) {
             recorder.record(new PartitionReports(
                     Source.CLUSTER, Map.of(new PartitionName("orders-0"), Leadership.of(1, 1, List.of(1, 2, 3)))));

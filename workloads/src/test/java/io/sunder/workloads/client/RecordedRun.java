@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,8 +26,8 @@ public final class RecordedRun implements AutoCloseable {
 
     public RecordedRun(Path folder) {
         file = folder.resolve("history.jsonl");
-        HistoryHeader header = new HistoryHeader(
-                "test", 1, "mock", Contract.strictest(), Optional.empty(), List.of(), Expectations.none());
+        HistoryHeader header =
+                new HistoryHeader("test", 1, "mock", Contract.strictest(), List.of(), Expectations.none());
         recorder = HistoryRecorder.create(file, header, new AtomicLong()::incrementAndGet);
     }
 

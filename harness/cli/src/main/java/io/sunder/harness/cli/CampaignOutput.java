@@ -75,7 +75,8 @@ public final class CampaignOutput implements ResultListener {
         exitCodeSoFar.accept(exitCodeIfInterrupted(results));
         String message = result.headline().lines().findFirst().orElse("");
         boolean damaged = result.guarantees().hasAllowedDamage();
-        console.print((damaged && result.result() == Result.PASSED ? Colour.YELLOW : colour(result.result()))
+        console.print(result.result()
+                .colour(damaged)
                 .of(String.format(
                         Locale.ROOT,
                         "%4d/%d  %-40s %-13s %6.1f s%s%s",
@@ -97,7 +98,8 @@ public final class CampaignOutput implements ResultListener {
 
     @Override
     public void compared(RunSummary result) {
-        console.print(colour(result.result())
+        console.print(result.result()
+                .colour(false)
                 .of("compared   " + result.key() + ": " + result.findings().describeComparison()));
     }
 
@@ -113,20 +115,13 @@ public final class CampaignOutput implements ResultListener {
                 + Console.clock(budget.elapsed()) + (done == 0 ? "" : ", " + timeLeft())));
         results.stream()
                 .collect(Collectors.groupingBy(RunSummary::result, TreeMap::new, Collectors.counting()))
-                .forEach((result, count) -> lines.add(colour(result).of("so far     " + count + " " + result.json())));
+                .forEach((result, count) ->
+                        lines.add(result.colour(false).of("so far     " + count + " " + result.json())));
         startTimes.forEach((key, start) -> lines.add(Colour.PLAIN.of(
                 "running    " + key + ", " + Console.clock(budget.elapsed().minus(start)))));
         console.progressIfSlow(
                 "running " + startTimes.keySet().stream().map(RunKey::toString).collect(Collectors.joining(", ")));
         console.screen(lines);
-    }
-
-    private static Colour colour(Result result) {
-        return switch (result) {
-            case PASSED -> Colour.GREEN;
-            case FAILED -> Colour.RED;
-            case PENDING, UNKNOWN, ERROR -> Colour.YELLOW;
-        };
     }
 
     private String timeLeft() {
@@ -203,10 +198,6 @@ public final class CampaignOutput implements ResultListener {
                 .ifPresent(run -> summary.addNext(
                         NextCommands.command("explain " + NextCommands.word(run.path())), "the first violation"));
         return summary;
-    }
-
-    public static int exitCode(CampaignReport report) {
-        return ExitCode.of(report.decision());
     }
 
     /** Returns the exit code of a job that ends with these results, before its summary. */

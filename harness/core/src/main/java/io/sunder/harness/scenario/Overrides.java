@@ -103,9 +103,7 @@ public final class Overrides {
         List<String> keys = List.of("require");
         return and(origin, root -> {
             List<String> all = new ArrayList<>();
-            root.at(keys)
-                    .map(written -> written.isList() ? written.list() : List.of(written))
-                    .ifPresent(written -> written.forEach(word -> all.add(word.text())));
+            root.at(keys).ifPresent(written -> written.oneOrList().forEach(word -> all.add(word.text())));
             all.addAll(words);
             return root.with(keys, all, origin);
         });

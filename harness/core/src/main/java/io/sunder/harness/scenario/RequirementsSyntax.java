@@ -11,7 +11,6 @@ import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.Requirements;
-import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,12 +27,13 @@ final class RequirementsSyntax {
 
     /** Parses both keys of a scenario. */
     static Requirements parse(Entries file) {
-        return parse(
-                        file,
-                        "require",
-                        value -> Requirements.parse((value.isList() ? value.list() : List.of(value))
-                                .stream().map(YamlValue::text).toList()))
-                .and(parse(file, "contract", value -> Requirements.assuming(value.strings())));
+        Requirements written = parse(file, "require", RequirementsSyntax::guarantees);
+        return written.and(parse(file, "contract", value -> Requirements.assuming(value.strings())));
+    }
+
+    private static Requirements guarantees(YamlValue words) {
+        return Requirements.parse(
+                words.oneOrList().stream().map(YamlValue::text).toList());
     }
 
     private static Requirements parse(Entries file, String key, Function<YamlValue, Requirements> parser) {

@@ -401,36 +401,14 @@ public record Scenario(
         }
     }
 
-    public Scenario withTarget(String newTarget) {
+    public Scenario withTarget(String target) {
         return new Scenario(
-                name,
-                about,
-                newTarget,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
-    public Scenario withCluster(ClusterSettings newCluster) {
+    public Scenario withCluster(ClusterSettings cluster) {
         return new Scenario(
-                name,
-                about,
-                target,
-                newCluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
     /** Returns a copy with additional node properties. */
@@ -440,36 +418,14 @@ public record Scenario(
         return withCluster(cluster.withProperties(properties));
     }
 
-    public Scenario withWorkload(WorkloadSettings newWorkload) {
+    public Scenario withWorkload(WorkloadSettings workload) {
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                newWorkload,
-                limits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
-    public Scenario withLimits(Limits newLimits) {
+    public Scenario withLimits(Limits limits) {
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                newLimits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
@@ -480,85 +436,31 @@ public record Scenario(
                         .toList());
     }
 
-    public Scenario withFaults(List<FaultSpec> newFaults) {
+    public Scenario withFaults(List<FaultSpec> faults) {
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                newFaults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
-    public Scenario withTopics(List<TopicSpec> newTopics) {
+    public Scenario withTopics(List<TopicSpec> topics) {
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                newTopics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
-    public Scenario withName(String newName) {
+    public Scenario withName(String name) {
         return new Scenario(
-                newName,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
     /** Returns a copy with further requirements. */
     public Scenario requiring(Requirements more) {
+        Requirements both = requirements.and(more);
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements.and(more),
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, both, faults, nemesis, expected);
     }
 
-    public Scenario withSeed(long newSeed) {
+    public Scenario withSeed(long seed) {
         return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                newSeed,
-                requirements,
-                faults,
-                nemesis,
-                expected);
+                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
     }
 
     /** Returns a copy without a random nemesis. */

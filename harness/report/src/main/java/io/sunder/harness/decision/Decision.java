@@ -2,7 +2,6 @@ package io.sunder.harness.decision;
 
 import static io.sunder.histories.verdict.GuaranteeText.counted;
 
-import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.histories.verdict.Verdict;
@@ -140,11 +139,6 @@ public record Decision(Result result, String label, String sentence, boolean dam
 
     /** Starts the last output of a command with the first line. */
     public TerminalSummary summary() {
-        Colour colour = switch (result) {
-            case PASSED -> damaged ? Colour.YELLOW : Colour.GREEN;
-            case PENDING, UNKNOWN, ERROR -> Colour.YELLOW;
-            case FAILED -> Colour.RED;
-        };
-        return new TerminalSummary(colour, label, sentence);
+        return new TerminalSummary(result.colour(damaged), label, sentence);
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.harness.decision;
 
+import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.yaml.YamlValue;
 
 /** The result of an {@link Item} or of a whole job, in ascending severity. It determines the exit code. */
@@ -18,5 +19,14 @@ public enum Result {
     /** Returns the name in files and messages, such as {@code passed}. */
     public String json() {
         return YamlValue.keyword(this);
+    }
+
+    /** Returns the colour in a terminal. A pass is amber if it is {@linkplain Decision#damaged damaged}. */
+    public Colour colour(boolean damaged) {
+        return switch (this) {
+            case PASSED -> damaged ? Colour.YELLOW : Colour.GREEN;
+            case PENDING, UNKNOWN, ERROR -> Colour.YELLOW;
+            case FAILED -> Colour.RED;
+        };
     }
 }

@@ -52,7 +52,7 @@ public final class Signatures {
                 .sorted(Comparator.comparing(found -> found.kind().isInvariant()))
                 .forEach(signatures::add);
         return signatures.counts.entrySet().stream()
-                .map(group -> new ViolationGroup(group.getKey(), group.getValue(), Optional.empty()))
+                .map(group -> new ViolationGroup(group.getKey(), group.getValue()))
                 .toList();
     }
 

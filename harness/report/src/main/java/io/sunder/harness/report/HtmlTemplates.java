@@ -2,6 +2,7 @@ package io.sunder.harness.report;
 
 import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
+import io.sunder.harness.decision.Result;
 import io.sunder.histories.verdict.Printable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,6 +53,15 @@ public final class HtmlTemplates {
      */
     public static String tone(String result, boolean damaged) {
         return damaged && result.equals("valid") ? "allowed" : result;
+    }
+
+    /** Like {@link #tone(String, boolean)}, for the result of a job or of one of its items. */
+    public static String tone(Result result, boolean damaged) {
+        return switch (result) {
+            case PASSED -> tone("valid", damaged);
+            case FAILED -> "failed";
+            case PENDING, UNKNOWN, ERROR -> "unknown";
+        };
     }
 
     static String grouped(long number) {

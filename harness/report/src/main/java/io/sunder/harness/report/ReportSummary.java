@@ -83,7 +83,7 @@ record ReportSummary(
                 HtmlTemplates.tone(
                         verdict.outcome().json(), verdict.guarantees().hasAllowedDamage()),
                 sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
-                String.join(", ", verdict.requirements().words()),
+                verdict.requirements().toString(),
                 reasons,
                 cause,
                 facts(verdict, index),

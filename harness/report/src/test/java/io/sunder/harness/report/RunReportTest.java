@@ -98,8 +98,7 @@ class RunReportTest {
         List<Integer> lost = List.of(70_000, 70_001, 70_002);
         try (HistoryRecorder recorder = HistoryRecorder.create(
                 history,
-                new HistoryHeader(
-                        "long", 1, "", Contract.strictest(), Optional.empty(), List.of(), Expectations.none()),
+                new HistoryHeader("long", 1, "", Contract.strictest(), List.of(), Expectations.none()),
                 () -> now.addAndGet(1_000_000))) {
             PolledRecords polled = new PolledRecords();
             for (int value = 0; value < 100_000; value++) {

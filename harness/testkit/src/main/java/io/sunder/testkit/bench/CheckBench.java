@@ -252,8 +252,8 @@ public final class CheckBench {
         public static void write(Path file, long events) {
             long perBatch = 2L * BATCH + 2L * READERS + 2;
             long sends = (events / perBatch + 1) * BATCH;
-            HistoryHeader header = new HistoryHeader(
-                    "bench", 1, "none", Contract.strictest(), Optional.empty(), List.of(), Expectations.none());
+            HistoryHeader header =
+                    new HistoryHeader("bench", 1, "none", Contract.strictest(), List.of(), Expectations.none());
             long[] clock = {0};
             try (HistoryRecorder recorder = HistoryRecorder.create(file, header, () -> clock[0] += NANOS_PER_EVENT)) {
                 PolledRecords records = new PolledRecords();

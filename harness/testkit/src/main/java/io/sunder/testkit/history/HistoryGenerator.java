@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -51,7 +50,6 @@ public final class HistoryGenerator {
                 shape.seed(),
                 "generator",
                 shape.contract(),
-                Optional.empty(),
                 List.of(new HeaderTopic(
                         TOPIC, shape.partitions(), shape.contract().replicationFactor())),
                 Expectations.none());

@@ -11,7 +11,6 @@ import io.sunder.histories.history.read.HistorySource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -90,7 +89,6 @@ public final class ImportedEvents {
                         0,
                         "imported",
                         ContractJson.read(contractOverrides, Contract.strictest()),
-                        Optional.empty(),
                         contractOverrides.path(ContractJson.TOPICS).properties().stream()
                                 .map(topic -> new HeaderTopic(
                                         topic.getKey(), 1, 1, ContractOverrides.ofJson(topic.getValue())))

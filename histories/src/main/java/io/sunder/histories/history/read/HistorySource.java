@@ -30,10 +30,6 @@ public final class HistorySource {
     private final Optional<InputStream> stream;
     private final Requirements requirements;
 
-    private HistorySource(String where, String name, Optional<Path> file, Optional<InputStream> stream) {
-        this(where, name, file, stream, Requirements.DEFAULT);
-    }
-
     private HistorySource(
             String where, String name, Optional<Path> file, Optional<InputStream> stream, Requirements requirements) {
         this.requirements = requirements;
@@ -46,17 +42,21 @@ public final class HistorySource {
     /** Returns a source for a file with any name. */
     public static HistorySource of(Path file) {
         return new HistorySource(
-                file.toString(), String.valueOf(file.getFileName()), Optional.of(file), Optional.empty());
+                file.toString(),
+                String.valueOf(file.getFileName()),
+                Optional.of(file),
+                Optional.empty(),
+                Requirements.DEFAULT);
     }
 
     /** Returns a source for standard input, or a substitute for it. The stream is read once, to its end. */
     public static HistorySource standardInput(InputStream in) {
-        return new HistorySource("standard input", "-", Optional.empty(), Optional.of(in));
+        return of("standard input", "-", in);
     }
 
     /** Returns a source for a stream that is read once, to its end. See {@link #where} and {@link #name}. */
     public static HistorySource of(String where, String name, InputStream in) {
-        return new HistorySource(where, name, Optional.empty(), Optional.of(in));
+        return new HistorySource(where, name, Optional.empty(), Optional.of(in), Requirements.DEFAULT);
     }
 
     /** Copies this stream to a file, and returns a source with the same names that can be read repeatedly. */

@@ -39,7 +39,6 @@ public class HistoryRecorderTest {
                 42,
                 "kafka:4.4.0",
                 Contract.strictest(),
-                Optional.empty(),
                 List.of(new HeaderTopic("orders", 2, 3)),
                 Expectations.none());
     }

@@ -130,7 +130,7 @@ public final class BaselineFile {
         if (value.isList() && value.list().isEmpty()) {
             throw value.error("at least one item was expected");
         }
-        return value.isList() ? value.list().stream() : Stream.of(value);
+        return value.oneOrList().stream();
     }
 
     private static VersionRange range(YamlValue value) {

@@ -73,11 +73,7 @@ public final class CampaignHtml {
 
     /** Returns the text and the colour of a decision. */
     private static Map<String, Object> badge(Decision decision) {
-        String tone = switch (decision.result()) {
-            case PASSED -> HtmlTemplates.tone("valid", decision.damaged());
-            case FAILED -> "failed";
-            case PENDING, UNKNOWN, ERROR -> "unknown";
-        };
+        String tone = HtmlTemplates.tone(decision.result(), decision.damaged());
         return new HashMap<>(Map.of("outcome", decision.label(), "tone", tone));
     }
 
@@ -101,14 +97,7 @@ public final class CampaignHtml {
                 .map(file -> FileLink.to(file, file.getFileName().toString()))
                 .toList();
         String tone = result.result() == Result.FAILED ? "failed" : "unknown";
-        return Map.of(
-                "result",
-                result,
-                "tone",
-                tone,
-                "command",
-                report.plan().command(result).stream().toList(),
-                "files",
-                files);
+        List<String> command = report.plan().command(result).stream().toList();
+        return Map.of("result", result, "tone", tone, "command", command, "files", files);
     }
 }

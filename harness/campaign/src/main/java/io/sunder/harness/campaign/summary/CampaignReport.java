@@ -67,12 +67,18 @@ public record CampaignReport(
         CampaignPlan plan =
                 given.withEntries(Stream.concat(given.entries().stream(), added).toList());
         List<RunSummary> results = file.latest(plan.entries());
+        return of(plan, results, results.stream().collect(Collectors.toMap(RunSummary::key, runs::files)))
+                .withRemarks(notShown(file.latest(), Set.copyOf(plan.entries())));
+    }
+
+    /** Returns a report that has only these results and their files. */
+    public static CampaignReport of(CampaignPlan plan, List<RunSummary> results, Map<RunKey, List<String>> files) {
         return new CampaignReport(
                 Instant.now(),
                 plan,
                 results,
-                results.stream().collect(Collectors.toMap(RunSummary::key, runs::files)),
-                notShown(file.latest(), Set.copyOf(plan.entries())),
+                files,
+                List.of(),
                 List.of(),
                 Optional.empty(),
                 Baseline.NONE,

@@ -22,7 +22,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -120,8 +119,8 @@ class AppendedEventsTest {
                 .forEach(offset -> broker.addRecord(new ConsumerRecord<>(
                         "mine", 0, offset, null, stored[offset].getBytes(StandardCharsets.UTF_8)))));
         Path file = folder.resolve("history.jsonl");
-        HistoryHeader header = new HistoryHeader(
-                "test", 1, "mock", Contract.strictest(), Optional.empty(), List.of(), Expectations.none());
+        HistoryHeader header =
+                new HistoryHeader("test", 1, "mock", Contract.strictest(), List.of(), Expectations.none());
         try (HistoryRecorder history = HistoryRecorder.create(file, header, () -> 0);
                 AppendedEvents events = new AppendedEvents(
                         folder.resolve("appended.jsonl"), List.of("mine-0"), history, Clock.system())) {

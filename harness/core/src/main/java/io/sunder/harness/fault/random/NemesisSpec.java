@@ -66,7 +66,7 @@ public record NemesisSpec(List<NemesisKind> kinds, Duration interval) {
     public static NemesisSpec read(YamlValue nemesis, Duration timeLimit) {
         Entries entries = SYNTAX.entries(nemesis);
         YamlValue kinds = entries.required("kinds");
-        List<YamlValue> names = kinds.isList() ? kinds.list() : List.of(kinds);
+        List<YamlValue> names = kinds.oneOrList();
         Duration interval = entries.duration("interval");
         List<NemesisKind> known = names.stream().map(NemesisSpec::kind).toList();
         try {

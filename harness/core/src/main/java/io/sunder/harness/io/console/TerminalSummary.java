@@ -39,7 +39,7 @@ public final class TerminalSummary {
     /** A path or a command. It is never wrapped or shortened, so that it can be copied. */
     private record Literal(String label, String text, String comment) {}
 
-    private Colour colour;
+    private final Colour colour;
     private final String result;
     private final String description;
     private Optional<TerminalSummary> sequel = Optional.empty();
@@ -81,12 +81,6 @@ public final class TerminalSummary {
     public TerminalSummary addRow(Colour rowColour, String label, String text) {
         statements.add(
                 new Statement(Rank.ESSENTIAL, "  " + label, Printable.line(text), rowColour, label.length() + 4, 2));
-        return this;
-    }
-
-    /** Shows a good result in amber, if the condition holds: it has passed, but records were lost or duplicated. */
-    public TerminalSummary amberIf(boolean damaged) {
-        colour = damaged && colour == Colour.GREEN ? Colour.YELLOW : colour;
         return this;
     }
 

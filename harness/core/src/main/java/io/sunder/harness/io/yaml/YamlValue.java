@@ -213,6 +213,11 @@ public final class YamlValue {
                         .orElseThrow();
     }
 
+    /** Returns the items of a list. Any other value counts as one item. */
+    public List<YamlValue> oneOrList() {
+        return isList() ? list() : List.of(this);
+    }
+
     public List<YamlValue> list() {
         if (!(node instanceof SequenceNode sequence)) {
             throw error("a list was expected");

@@ -1,6 +1,5 @@
 package io.sunder.extension.assess;
 
-import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
@@ -17,12 +16,9 @@ import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -109,16 +105,10 @@ final class AssessmentFiles {
                         .withRunPath(row.result().runPath()))
                 .toList();
         RunStore store = new RunStore(report.options.directory());
-        return new CampaignReport(
-                Instant.now(),
+        return CampaignReport.of(
                 new CampaignPlan(entries, Long.toString(report.options.seed()), Map.of()),
                 results,
-                report.rows.stream().map(FailureRun::result).collect(Collectors.toMap(RunSummary::key, store::files)),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Baseline.NONE,
-                OptionalInt.empty());
+                report.rows.stream().map(FailureRun::result).collect(Collectors.toMap(RunSummary::key, store::files)));
     }
 
     private static Status status(Result result) {
@@ -134,7 +124,7 @@ final class AssessmentFiles {
         Decision decision = report.decision();
         Map<String, Object> model = new HashMap<>();
         model.put("outcome", decision.label());
-        model.put("tone", tone(decision.result(), decision.damaged()));
+        model.put("tone", HtmlTemplates.tone(decision.result(), decision.damaged()));
         model.put("headline", decision.sentence());
         model.put("tested", report.tested());
         model.put("warnings", report.warnings());
@@ -146,7 +136,7 @@ final class AssessmentFiles {
                                 report,
                                 row,
                                 row.failure().written().about(),
-                                tone(report.result(row), !row.isSurvived() || row.hasLastingOutage())))
+                                HtmlTemplates.tone(report.result(row), !row.isSurvived() || row.hasLastingOutage())))
                         .toList());
         model.put("footnotes", report.footnotes());
         model.put(
@@ -160,12 +150,6 @@ final class AssessmentFiles {
                         .toList());
         model.put("notes", report.configuration.notes());
         return HtmlTemplates.render("assessment", decision.firstLine(), model);
-    }
-
-    private static String tone(Result result, boolean damaged) {
-        return result == Result.PASSED
-                ? HtmlTemplates.tone("valid", damaged)
-                : result == Result.FAILED ? "failed" : "unknown";
     }
 
     private static Map<String, Object> row(AssessmentReport report, FailureRun run, String about, String tone) {

@@ -61,6 +61,10 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
 
     /** Returns whether only known violations were found, and nothing else is wrong. */
     boolean known() {
+        return isKnown(result);
+    }
+
+    private static boolean isKnown(RunSummary result) {
         return result.hasOnlyKnownFindings() && result.result() == Result.PASSED;
     }
 
@@ -93,9 +97,7 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
         if (!result.liveness().recovered()) {
             return Optional.of(Symptom.NO_RECOVERY.toString());
         }
-        return result.hasOnlyKnownFindings() && result.result() == Result.PASSED
-                ? Optional.of(knownBugs(result))
-                : Optional.empty();
+        return isKnown(result) ? Optional.of(knownBugs(result)) : Optional.empty();
     }
 
     /** A bug that only the reference's release accepts has no ticket. */

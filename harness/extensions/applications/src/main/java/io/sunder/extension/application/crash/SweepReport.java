@@ -6,7 +6,6 @@ import io.sunder.extension.application.crash.PointSequence.Site;
 import io.sunder.extension.application.crash.WindowSearch.Window;
 import io.sunder.extension.application.deployment.CrashPoint;
 import io.sunder.extension.application.deployment.CrashPointLog;
-import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
@@ -20,7 +19,6 @@ import io.sunder.harness.report.CrashPointSummary.Step;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.application.Application;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -269,16 +266,7 @@ record SweepReport(
                     (one, other) -> one.status() == Status.VALID || other.status() == Status.INVALID ? other : one);
         });
         List<RunKey> entries = worst.values().stream().map(RunSummary::key).toList();
-        return new CampaignReport(
-                        Instant.now(),
-                        new CampaignPlan(entries, "1", Map.of()),
-                        List.copyOf(worst.values()),
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        Optional.empty(),
-                        Baseline.NONE,
-                        OptionalInt.empty())
+        return CampaignReport.of(new CampaignPlan(entries, "1", Map.of()), List.copyOf(worst.values()), Map.of())
                 .withShortfalls(untried());
     }
 }

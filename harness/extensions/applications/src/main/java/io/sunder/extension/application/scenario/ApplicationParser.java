@@ -78,11 +78,7 @@ public final class ApplicationParser {
     private static Stream<YamlValue> values(YamlValue mapping, String... keys) {
         return Stream.of(keys)
                 .flatMap(key -> Stream.ofNullable(mapping.map().get(key)))
-                .flatMap(value -> items(value).stream());
-    }
-
-    private static List<YamlValue> items(YamlValue value) {
-        return value.isList() ? value.list() : List.of(value);
+                .flatMap(value -> value.oneOrList().stream());
     }
 
     private static Optional<String> text(Entries entries, String key) {
@@ -158,7 +154,7 @@ public final class ApplicationParser {
 
     private static List<String> topics(YamlValue value, List<String> reads) {
         List<String> names = new ArrayList<>();
-        for (YamlValue topic : items(value)) {
+        for (YamlValue topic : value.oneOrList()) {
             if (names.contains(topic.text())) {
                 throw topic.error("the topic '" + topic.text() + "' appears twice");
             }
@@ -172,7 +168,7 @@ public final class ApplicationParser {
     }
 
     private static List<Input> inputs(Entries workload, List<String> reads) {
-        List<Entries> given = workload.find("input").map(ApplicationParser::items).orElse(List.of()).stream()
+        List<Entries> given = workload.find("input").map(YamlValue::oneOrList).orElse(List.of()).stream()
                 .map(ApplicationSyntax.INPUT::entries)
                 .toList();
         if (given.stream().anyMatch(input -> input.has("send"))) {
@@ -381,7 +377,7 @@ public final class ApplicationParser {
         }
         return value.is("none")
                 ? new ComparedContent.None()
-                : new ComparedContent.Paths(items(value).stream()
+                : new ComparedContent.Paths(value.oneOrList().stream()
                         .map(path -> new JsonPath(path.text()))
                         .toList());
     }

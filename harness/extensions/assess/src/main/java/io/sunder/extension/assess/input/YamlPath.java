@@ -31,9 +31,7 @@ final class YamlPath {
 
     /** Returns the items of a list. A single value counts as one item. */
     static List<YamlValue> items(YamlValue root, String... keys) {
-        return find(root, keys)
-                .map(value -> value.isList() ? value.list() : List.of(value))
-                .orElse(List.of());
+        return find(root, keys).map(YamlValue::oneOrList).orElse(List.of());
     }
 
     static Map<String, YamlValue> entries(YamlValue root, String... keys) {
