@@ -222,7 +222,10 @@ final class Checkers {
                 List.of(report.result(), application ? run.partitions().withoutComparisons() : run.partitions()));
     }
 
-    /** A written guarantee applies to every topic that was written, so the comparisons in one do not stand for the others. */
+    /**
+     * Reports each topic with acknowledged records in which a required guarantee was not tested. Testing it in one
+     * topic says nothing about the others.
+     */
     private void requireInAllTopics(SortedMap<String, CheckResult> partitions, Report report) {
         for (Guarantee required : history.requirements().guarantees()) {
             SortedMap<String, Boolean> compared = new TreeMap<>();

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * Derives the status of each guarantee from the result of all checkers. The verdict agrees with the table: it is
- * invalid if a guarantee is violated, and not valid if one is undecided, or was written in the requirements and not checked.
+ * invalid if a guarantee is violated, and not valid if one is undecided, or was written in the requirements and not
+ * checked.
  */
 final class GuaranteeTable {
     private static final Gap NO_FETCHES = new Gap("the invariants", "the trace has no fetches of followers");
@@ -72,9 +73,9 @@ final class GuaranteeTable {
     }
 
     /**
-     * A consequence is left out only if a finding that is at least as severe by the contract is listed in its place. One
-     * that breaks a written guarantee, or that only the requirements forbid, is always listed, so that accepting another
-     * anomaly never accepts it.
+     * A consequence is left out only if a finding that is at least as severe by the contract is listed in its place.
+     * One that breaks a written guarantee, or that only the requirements forbid, is always listed, so that accepting
+     * another anomaly never accepts it.
      */
     private static List<Findings> listed(List<Findings> all, Requirements requirements) {
         AnomalyClass worstCause = all.stream()

@@ -187,8 +187,8 @@ public record HistoryHeader(
     }
 
     /**
-     * Reads a header from JSON. Only {@code format} is required. {@code assume}, and the {@code contract} of a topic, list
-     * only the fields that they replace.
+     * Reads a header from JSON. Only {@code format} is required. {@code assume}, and the {@code contract} of a topic,
+     * list only the fields that they replace.
      *
      * @throws MalformedEventException if a field has the wrong type
      * @throws IllegalArgumentException if the format or a contract is invalid; the message names the field

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * settings allow, and the settings that the checks assume. Immutable.
  *
  * <p>By default, no acknowledged or read record may be lost, and no consumer may go back. A written guarantee demands
- * more: all of it must hold, and all of it must have been checked. The word {@value #CONTRACT_ONLY} removes the default.
+ * more: all of it must hold, and all of it must have been checked. The word {@value #CONTRACT_ONLY} removes the
+ * default.
  */
 public final class Requirements {
     /** The word that removes the default, so that only the contract and the written guarantees count. */
@@ -76,7 +77,8 @@ public final class Requirements {
     }
 
     /**
-     * Parses the values of the options {@code --require} and {@code --contract}, or the {@link #written} and {@link #assumed} parts of other requirements.
+     * Parses the values of the options {@code --require} and {@code --contract}, or the {@link #written} and
+     * {@link #assumed} parts of other requirements.
      *
      * @throws IllegalArgumentException if a word, a name or a value is invalid
      */
@@ -97,7 +99,9 @@ public final class Requirements {
                                         + " or " + CONTRACT_ONLY));
     }
 
-    /** Returns whether a proven loss, and a consumer that went back, are violations although the settings allow them. */
+    /**
+     * Returns whether a proven loss, and a consumer that went back, are violations although the settings allow them.
+     */
     public boolean hasDefault() {
         return withDefault;
     }
@@ -122,7 +126,9 @@ public final class Requirements {
         return settings.text();
     }
 
-    /** Returns whether a field of the contract, such as {@code acks}, is assumed, even with the contract's own value. */
+    /**
+     * Returns whether a field of the contract, such as {@code acks}, is assumed, even with the contract's own value.
+     */
     public boolean hasSetting(String field) {
         return assumed().containsKey(field);
     }

@@ -21,7 +21,7 @@ public final class RequirementsJson {
     }
 
     /**
-     * Reads the fields that {@link #write} sets, and the {@code claim} of an older header, which had both in one object.
+     * Reads the fields that {@link #write} sets, and the {@code claim} of an older header, which combined them.
      *
      * @throws IllegalArgumentException if any part is unknown, since it would pass without being checked
      */

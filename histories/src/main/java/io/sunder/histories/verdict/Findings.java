@@ -209,7 +209,8 @@ public record Findings(
     }
 
     /**
-     * Returns one entry for each kind, class, role and class by contract, in report order. Examples and extents keep their order.
+     * Returns one entry for each kind, class, role and class by contract, in report order. Examples and extents keep
+     * their order.
      */
     public static List<Findings> merge(List<Findings> all) {
         return merge(all, found -> List.of(found.kind, found.anomalyClass, found.role, found.classByContract()));

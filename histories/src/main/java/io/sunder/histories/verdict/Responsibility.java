@@ -36,7 +36,10 @@ final class Responsibility {
                 "Your settings allow this: " + allowedBy + (others.isEmpty() ? "" : "; they do not allow " + others));
     }
 
-    /** The broker is blamed only as far as the settings and the client are known to be right. */
+    /**
+     * Describes a violation of the contract. It blames the broker alone only if the settings and the client are known
+     * to be right.
+     */
     private static String brokenPromise(Verdict verdict) {
         if (!verdict.requirements().assumed().isEmpty()) {
             return "The assumed settings forbid this: "

@@ -115,7 +115,9 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         UNDECIDED_ANOMALY(Category.MISSING_EVIDENCE),
         /** The user's own clients wrote records, or may have, that could not be checked. */
         CLIENTS_NOT_CHECKED(Category.MISSING_EVIDENCE, DURABILITY, NO_DUPLICATES),
-        /** A guarantee is written in the requirements, but the run has no evidence on which all of it could be checked. */
+        /**
+         * A guarantee is written in the requirements, but the run has no evidence on which all of it could be checked.
+         */
         REQUIREMENT_NOT_CHECKED(Category.MISSING_EVIDENCE),
         /** The history does not record the heal of a fault. */
         FAULT_NOT_HEALED(Category.HARNESS),

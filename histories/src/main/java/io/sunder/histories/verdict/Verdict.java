@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param operations completion counts by operation name ({@code send}, {@code poll} and so on)
  * @param contract the guarantees of the effective configuration; the strictest contract if the history has no header
  * @param requirements what was demanded beyond {@code contract}
- * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; assumed settings apply to
- *     them too
+ * @param topicContracts the effective contracts that differ from {@code contract}, by topic name; assumed settings
+ *     apply to them too
  * @param findings the anomalies by kind and class, in report order; every entry has a positive count
  * @param breaches those that break a guarantee, and the consequences that {@code findings} leaves out, in report order
  * @param unknown the reasons why the history cannot be valid even without a violation; may also be non-empty for an
@@ -316,8 +316,8 @@ public record Verdict(
     }
 
     /**
-     * Says whether the settings allow a violation, and which, or whether a lost record or a read that went back breaks the
-     * broker's promise. One sentence without a final period; empty if there is no such violation.
+     * Says whether the settings allow a violation, and which, or whether a lost record or a read that went back breaks
+     * the broker's promise. One sentence without a final period; empty if there is no such violation.
      */
     public Optional<String> responsibility() {
         return Responsibility.of(this);

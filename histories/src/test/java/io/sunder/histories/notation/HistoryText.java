@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * Converts a compact notation into a history file. A line is one event, or two if the operation completes immediately:
  *
  * <pre>
- * header acks=1 assume.acks=all min=10     first line only: contract, assumed settings, expectations (sends=false: none recorded)
+ * header acks=1 assume.acks=all min=10     first line only: contract, assumed settings, expectations
+ * header sends=false                       no sends were recorded
  * header require=contract                  the requirements
  * 1: send a 10                             process 1 invokes a send of value 10 to partition a
  * 1: ok 5 | 1: ok ? | 1: fail | 1: info    it completes: offset 5, unknown offset, failed, unknown effect

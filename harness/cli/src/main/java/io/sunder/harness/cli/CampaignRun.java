@@ -124,7 +124,10 @@ final class CampaignRun {
         }
     }
 
-    /** Like a single run, a campaign neither reuses nor replaces earlier results unless it is given their directory. */
+    /**
+     * Returns an unused directory. Like a single run, a campaign neither reuses nor replaces earlier results unless it
+     * is given their directory.
+     */
     private static Path newDirectory(Path store) {
         Instant time = Instant.now();
         while (Files.exists(store.resolve(DIRECTORY_NAME.format(time)))) {

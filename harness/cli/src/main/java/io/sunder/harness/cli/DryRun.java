@@ -20,7 +20,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code sunder run --dry-run}: validates scenarios, with the options applied. An invalid one does not stop the others. */
+/**
+ * {@code sunder run --dry-run}: validates scenarios, with the options applied. An invalid one does not stop the
+ * others.
+ */
 final class DryRun {
     private final RunOptions options;
     private final DebugOptions debug;

@@ -208,8 +208,8 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /**
-     * A replay asks whether a finding shows again, so the scenario's expectation does not count. One that has diverged
-     * says nothing about the original run, whatever its own verdict.
+     * Decides the replays. A replay asks whether a finding shows again, so the scenario's expectation does not count.
+     * One that has diverged says nothing about the original run, whatever its own verdict.
      */
     static Decision decide(SavedRun saved, Collection<Reproduction> reproductions, int times) {
         List<Item> items = new ArrayList<>();

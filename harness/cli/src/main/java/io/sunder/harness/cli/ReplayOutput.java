@@ -60,7 +60,10 @@ final class ReplayOutput {
         console.conclude(summary);
     }
 
-    /** A replay is judged by its verdict alone, so the first word is that of a verdict unless a loss was allowed. */
+    /**
+     * Starts the summary. A replay is judged by its verdict alone, so the first word is that verdict, unless a loss was
+     * allowed.
+     */
     private static TerminalSummary summary(Decision decision, String rate) {
         String label = switch (decision.result()) {
             case PASSED -> decision.label().equals(Result.PASSED.name()) ? Outcome.VALID.name() : decision.label();

@@ -82,7 +82,7 @@ public final class ScenarioWriter {
         return yaml(entries);
     }
 
-    /** A partition is a word of a scalar, as in {@code leader(orders-0)}. */
+    /** Renames the partitions in all scalars, in which they occur as words, as in {@code leader(orders-0)}. */
     private static Object renamed(Object value, Map<String, String> partitions) {
         if (value instanceof Map<?, ?> mapping) {
             Map<Object, Object> copy = new LinkedHashMap<>();

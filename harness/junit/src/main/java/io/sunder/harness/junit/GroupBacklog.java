@@ -53,7 +53,7 @@ record GroupBacklog(
                 + (named ? "" : "; consumedBy(..) can exclude it")));
     }
 
-    /** An open transaction may hide records that the group has yet to process. */
+    /** Returns whether a topic has records beyond the committed offsets, or an open transaction that may hide some. */
     private boolean hasUncommitted(String topic, Map<TopicPartition, Long> offsets) {
         return logs.partitions(topic).stream()
                 .anyMatch(one -> logs.hasOpenTransaction(one)

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * Assertions on a checked history. A failure message begins with what happened and why, and ends with the path of the
  * report.
  *
- * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} tell the automatic check after the test which outcome to expect. The
- * other assertions do not.
+ * <p>{@link #isValid}, {@link #isInvalid} and {@link #isUnknown} tell the automatic check after the test which outcome
+ * to expect. The other assertions do not.
  */
 public final class HistoryAssert {
     private final History actual;
@@ -37,7 +37,9 @@ public final class HistoryAssert {
         return hasOutcome(Outcome.VALID);
     }
 
-    /** Verifies that a guarantee was violated, that every fault took effect, and that the run was checked completely. */
+    /**
+     * Verifies that a guarantee was violated, that every fault took effect, and that the run was checked completely.
+     */
     public HistoryAssert isInvalid() {
         return hasOutcome(Outcome.INVALID);
     }

@@ -73,8 +73,8 @@ public final class ProcessingAssert {
     /**
      * Heals all faults, and waits until every input has at least one result in a topic.
      *
-     * @throws AssertionFailedError if a result is still missing after the timeout, if there is no input, or if some input cannot be
-     *     read, because it was deleted, is not replicated, or follows an open transaction
+     * @throws AssertionFailedError if a result is still missing after the timeout, if there is no input, or if some
+     *     input cannot be read, because it was deleted, is not replicated, or follows an open transaction
      */
     public void reaches(String output) {
         compare(output, false);

@@ -57,8 +57,9 @@ public @interface SunderTest {
     String[] producer() default {};
 
     /**
-     * Guarantees that must hold whatever the settings allow, such as {@code "no-duplicates"}, in addition to those of the
-     * scenario. By default no record may be lost, and no consumer may go back; {@code "contract"} removes that default.
+     * Guarantees that must hold whatever the settings allow, such as {@code "no-duplicates"}, in addition to those of
+     * the scenario. By default no record may be lost, and no consumer may go back; {@code "contract"} removes that
+     * default.
      */
     String[] require() default {};
 

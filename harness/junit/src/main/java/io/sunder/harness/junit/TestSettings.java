@@ -98,7 +98,10 @@ final class TestSettings {
         return settings;
     }
 
-    /** A file may have been copied from a download, whereas the annotation is the test's own code. */
+    /**
+     * Requires consent to the privileges of a scenario file, which may have been downloaded. Settings in the annotation
+     * are the test's own code, and need none.
+     */
     private static void requireConsent(SunderTest annotation, String test, String text, Scenario read) {
         List<Privilege> privileges = annotation.scenario().isEmpty() || annotation.trust()
                 ? List.of()

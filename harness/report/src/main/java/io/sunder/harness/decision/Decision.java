@@ -40,7 +40,9 @@ public record Decision(Result result, String label, String sentence, boolean dam
         return of(List.of(RunItem.of(verdict)));
     }
 
-    /** Decides a job. It passes if it has an item, and all items pass. Otherwise the first of the worst items decides. */
+    /**
+     * Decides a job. It passes if it has an item, and all items pass. Otherwise the first of the worst items decides.
+     */
     public static Decision of(List<? extends Item> items) {
         Item worst = items.isEmpty() ? new Item.Untested("nothing was tested") : worst(items);
         Result result = worst.result();

@@ -38,7 +38,10 @@ public final class Gaps {
                 .toList();
     }
 
-    /** The checker gives a further reason for each partition whose stall the exited node does not explain. */
+    /**
+     * Returns whether the exit of a node is the only reason why the final read is missing. If a partition has stalled
+     * for another cause, the checker has added a reason for it.
+     */
     private static boolean endedWithExit(List<UnknownReason> reasons, List<ViolationGroup> violations) {
         return violations.stream().anyMatch(group -> group.signature().anomaly() == AnomalyKind.NODE_EXIT)
                 && reasons.stream().anyMatch(reason -> reason.kind() == Kind.NO_FINAL_READ)
@@ -50,8 +53,8 @@ public final class Gaps {
     }
 
     /**
-     * Returns the messages of the {@link #unexplained} reasons. A scenario that expects an unknown verdict accepts those
-     * that it can cause, but not an interrupt or a failure of the harness.
+     * Returns the messages of the {@link #unexplained} reasons. A scenario that expects an unknown verdict accepts
+     * those that it can cause, but not an interrupt or a failure of the harness.
      */
     public static List<String> messages(Verdict verdict, ExpectedVerdict expected, List<ViolationGroup> violations) {
         return unexplained(verdict.unknown(), violations).stream()

@@ -5,8 +5,8 @@ import static io.sunder.histories.verdict.GuaranteeText.counted;
 import java.util.List;
 
 /**
- * Something that the user asked for, with its evidence. A job passes only if each of its items does. What a run was asked
- * to do, such as its faults and its required guarantees, is part of its verdict, and so of its {@link RunItem}.
+ * Something that the user asked for, with its evidence. A job passes only if each of its items does. What a run was
+ * asked to do, such as its faults and its required guarantees, is part of its verdict, and so of its {@link RunItem}.
  */
 public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.HarnessError, Item.Sample {
     /** Returns what follows from the evidence. */
@@ -18,7 +18,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
     /**
      * A comparison that is not part of a run's verdict, such as that of inputs with outputs.
      *
-     * @param reason what it has shown, which is the first line if the job passes too
+     * @param reason what it has shown; this is also the first line of a job that passes
      * @param compared how many things were compared; without any, it has not passed
      * @param violations how many of them were wrong
      */
@@ -49,7 +49,8 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
     }
 
     /**
-     * Generated episodes. Nobody asked for a single one, so up to a tenth may have no judgement. A finding always counts.
+     * The generated episodes of a hunt. The user did not ask for any particular one, so up to a tenth may lack a
+     * verdict. A finding counts however few episodes have one.
      *
      * @param executed their number, including those without a saved result because their faults had no effect
      */

@@ -88,7 +88,7 @@ public record RunItem(
         return has(Standing.NEW) || (outcome == Outcome.INVALID && findings.isEmpty() && !expected.acceptsAll());
     }
 
-    /** An unknown verdict does not show that the expected violation is absent. */
+    /** Returns whether the verdict contradicts the expectation. An unknown verdict never does. */
     private boolean lacksExpectedVerdict() {
         return switch (expected.outcome()) {
             case VALID -> false;
@@ -131,7 +131,10 @@ public record RunItem(
         };
     }
 
-    /** A loss is given in records, because the number of its anomalies depends on who observed them. */
+    /**
+     * Describes the findings of one standing. A loss is given in records, because the number of its anomalies depends
+     * on who observed them.
+     */
     private String describe(Standing standing) {
         List<Finding> selected = findings.stream()
                 .filter(finding -> finding.standing == standing)

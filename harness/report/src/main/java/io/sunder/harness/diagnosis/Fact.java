@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The cause of a violation in an application or in the settings, or a circumstance of any violation. A signature has a fact only if the
- * evidence shows it.
+ * The cause of a violation in an application or in the settings, or a circumstance of any violation. A signature has a
+ * fact only if the evidence shows it.
  */
 public enum Fact {
     COMMIT_BEFORE_RESULT(

@@ -92,7 +92,7 @@ public final class Signatures {
         }
     }
 
-    /** Adds the violations that only the requirements forbid, or else the others. */
+    /** Adds the violations that only the requirements forbid if {@code onlyRequired}, and otherwise all others. */
     private void addOfHistory(Findings found, boolean onlyRequired) {
         Map<String, Long> unlocated = new TreeMap<>(onlyRequired ? found.onlyRequired() : found.byPartition());
         if (!onlyRequired) {
@@ -162,7 +162,7 @@ public final class Signatures {
                 kind, partition, place.offset(), row, Math.min(seenEvent, place.firstEvent()), place.lastEvent()));
     }
 
-    /** What the settings allow is no bug of the broker, whatever else has happened. */
+    /** Returns the signature of a violation. One that the settings allow is never recognized as a bug of the broker. */
     private Signature signature(Violation violation, boolean onlyRequired) {
         if (onlyRequired) {
             Set<Fact> facts = Circumstances.of(violation, run);

@@ -47,8 +47,8 @@ public final class ReportFile {
     }
 
     /**
-     * Like {@link #write(Path, Path)}, with requirements in addition to those of the history, and with server logs whose
-     * timestamps are in the local zone unless they name one.
+     * Like {@link #write(Path, Path)}, with requirements in addition to those of the history, and with server logs
+     * whose timestamps are in the local zone unless they name one.
      */
     public static Path write(Path history, Requirements requirements, List<Path> brokerLogs, Path report) {
         if (Files.exists(history) && !Files.isRegularFile(history)) {

@@ -79,7 +79,7 @@ public final class Durability {
         check.count(report);
     }
 
-    /** A record that was aborted, or of which a copy remains, is missing without being lost. */
+    /** Reports a finding that was held back. Its record is not lost if it was aborted, or if a copy remains. */
     private void decide(PossibleLoss loss) {
         int row = records.isCopy(loss.row()) ? records.original(loss.row()) : loss.row();
         boolean lost = !records.failed(row) && fateOfRecord(row) == Fate.LOST;
@@ -273,7 +273,7 @@ public final class Durability {
             boolean explained = records.occurrences(row).intStream().anyMatch(this::isAbsentByViolation);
             found.add(new PossibleLoss(LostWrites.kind(ruling), row, ruling, explained, evidence), true);
         } else if (!violation && !excused.containsKey(row)) {
-            // Its finding takes it for deleted, but a truncation had removed it before.
+            // The record was reported as deleted, but a truncation had removed it earlier.
             Ruling truncated =
                     partition.losses().ofVisibleRecord(row, detectedEvent).or(() -> PERMITTED_LOSS);
             found.add(new PossibleLoss(AnomalyKind.LEGAL_LOSS, row, truncated, true, evidence), true);

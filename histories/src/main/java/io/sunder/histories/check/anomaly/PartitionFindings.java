@@ -93,7 +93,9 @@ public final class PartitionFindings {
         }
     }
 
-    /** Adds an anomaly that was held back. The default requirements forbid it only if its record is known to be lost. */
+    /**
+     * Adds an anomaly that was held back. The default requirements forbid it only if its record is known to be lost.
+     */
     void add(PossibleLoss loss, boolean proven) {
         if (proven && loss.ruling.isPermitted()) {
             report.addAllowedLoss(

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Receives the output of {@link Checker}s, and applies the requirements to their findings. It counts all findings and keeps
- * the first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
+ * Receives the output of {@link Checker}s, and applies the requirements to their findings. It counts all findings and
+ * keeps the first examples. The text of further ones is built only for the context sample, or if a filter needs it. Not
  * thread-safe.
  */
 public final class Report {
@@ -43,7 +43,10 @@ public final class Report {
     /** Maximum number of matching findings to keep. Further ones are only counted. */
     public static final int MAX_MATCHES = 1_000;
 
-    /** Findings that only the requirements forbid have their own examples, which hide none of a broken contract. */
+    /**
+     * Groups findings. Those that only the requirements forbid are kept apart, so that their examples do not displace
+     * those of a broken contract.
+     */
     private record Key(AnomalyKind kind, AnomalyClass anomalyClass, Role role, boolean onlyRequired) {}
 
     private static final class Cell {
@@ -136,7 +139,8 @@ public final class Report {
     }
 
     /**
-     * What the contract allows is a violation if the requirements forbid it. What is undecided stays undecided.
+     * Classifies a finding. What the contract allows is a violation if the requirements forbid it. What is undecided
+     * stays undecided.
      *
      * @param forbiddenByDefault whether it is a proven loss, or a consumer that went back
      */

@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Collects the {@link DurabilitySettings} with which one partition was written. Assumed settings do not change them. */
+/**
+ * Collects the {@link DurabilitySettings} with which one partition was written. Assumed settings do not change them.
+ */
 public final class UsedSettings {
     private final HistoryIndex history;
     private final String partition;

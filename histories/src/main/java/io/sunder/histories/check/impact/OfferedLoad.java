@@ -82,7 +82,7 @@ public final class OfferedLoad {
         return row.measuredMs() / 1e3;
     }
 
-    /** One send may fall just outside the measured time. */
+    /** Returns whether fewer sends were offered than a rate demands. One may fall just outside the measured time. */
     private static boolean fallsShort(double offered, double perSecond, double seconds) {
         return seconds >= MIN_SECONDS && offered + 1 < perSecond * seconds;
     }
@@ -97,9 +97,9 @@ public final class OfferedLoad {
     }
 
     /**
-     * Returns the measured time in which no outage can have blocked a producer. A slow link has nothing but gaps between
-     * acknowledgements, so only the longest gap counts: that of one partition or, since a blocked producer attempts no
-     * sends to the others, that of all partitions together.
+     * Returns the measured time in which no outage can have blocked a producer. A slow link has nothing but gaps
+     * between acknowledgements, so only the longest gap counts: that of one partition or, since a blocked producer
+     * attempts no sends to the others, that of all partitions together.
      */
     private static long nanosWithoutOutage(RunEvidence run, List<FaultImpact> rows, SendTotals sends) {
         List<Interval> withGapsOfOne = recordedOutages(run);
@@ -116,7 +116,9 @@ public final class OfferedLoad {
         return Math.min(sends.nanosOutside(withGapsOfOne), sends.nanosOutside(withGapsOfAll));
     }
 
-    /** Returns the times in which the clients were starting, or the observer or a fault shows why they could not write. */
+    /**
+     * Returns the times in which the clients were starting, or the observer or a fault shows why they could not write.
+     */
     private static List<Interval> recordedOutages(RunEvidence run) {
         HistoryIndex history = run.history();
         List<Interval> outages = new ArrayList<>();
@@ -131,7 +133,9 @@ public final class OfferedLoad {
         return outages;
     }
 
-    /** Adds the times in which a partition had no leader, too few replicas in sync, or a leader that was not running. */
+    /**
+     * Adds the times in which a partition had no leader, too few replicas in sync, or a leader that was not running.
+     */
     private static void addUnwritable(HistoryIndex history, String partition, List<Interval> outages) {
         Contract contract = history.contract(partition);
         int minIsr = contract.acks() == Contract.Acks.ALL ? contract.effectiveMinIsr() : 0;

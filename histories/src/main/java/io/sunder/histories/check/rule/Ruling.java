@@ -58,7 +58,9 @@ public record Ruling(Answer answer, String reason, Role role) {
         return isStricterThan(other) ? other : this;
     }
 
-    /** Returns this ruling for an explanation that is normal operation, such as retention. No requirement forbids that. */
+    /**
+     * Returns this ruling for an explanation that is normal operation, such as retention. No requirement forbids that.
+     */
     public Ruling asNormal() {
         return isForbidden() ? this : new Ruling(answer, reason, Role.NORMAL);
     }

@@ -212,8 +212,8 @@ public record SavedRun(
     }
 
     /**
-     * Returns what another run must show to reproduce a guarantee or an anomaly of this run. A loss that the settings allow
-     * does not reproduce one that they forbid.
+     * Returns what another run must show to reproduce a guarantee or an anomaly of this run. A loss that the settings
+     * allow does not reproduce one that they forbid.
      */
     public Symptom symptom(AnomalySelector selector) {
         Symptom symptom = selector instanceof AnomalyKind kind

@@ -56,7 +56,8 @@ final class RemovableSettings {
     }
 
     /**
-     * Returns whether the checks follow the settings. An assumed setting or a fixed limit would condemn what a default permits.
+     * Returns whether settings can be removed without causing a false violation. With an assumed setting or a limit on
+     * outages, the checks would still demand what a removed setting provided.
      */
     static boolean canBeRemoved(Scenario scenario) {
         return scenario.requirements().assumed().isEmpty()

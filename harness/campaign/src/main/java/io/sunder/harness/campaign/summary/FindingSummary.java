@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The findings of some results in sections: regressions, pending, new, allowed, presumed, pre-existing, known, no longer seen,
- * and what was not checked. A section without lines is omitted.
+ * The findings of some results in sections: regressions, pending, new, allowed, presumed, pre-existing, known, no
+ * longer seen, and what was not checked. A section without lines is omitted.
  *
  * @param sections the template {@code campaign.html} reads them
  */

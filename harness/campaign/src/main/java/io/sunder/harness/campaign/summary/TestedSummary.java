@@ -90,7 +90,9 @@ public record TestedSummary(List<String> programs, List<String> settings, List<S
                 : String.join(", ", scenarios.subList(0, MAX_NAMED_SCENARIOS)) + " and " + more + " more";
     }
 
-    /** Returns one line for each change of a program, a planted defect or a requirement, with the affected scenarios. */
+    /**
+     * Returns one line for each change of a program, a planted defect or a requirement, with the affected scenarios.
+     */
     static List<String> differences(List<RunSummary> earlier, List<RunSummary> now) {
         Map<String, List<String>> scenariosByChange = new LinkedHashMap<>();
         for (ScenarioResults row : ScenarioResults.of(now)) {

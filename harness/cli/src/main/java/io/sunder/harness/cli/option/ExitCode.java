@@ -12,7 +12,7 @@ import java.util.List;
 public final class ExitCode {
     public static final int VALID = 0;
     /**
-     * The contract was violated: 1. A JVM that cannot start also exits with 1, so under the launcher script
+     * The job has failed: 1. A JVM that cannot start also exits with 1, so under the launcher script
      * Sunder exits with 101, and the script converts only that code to 1.
      */
     public static final int INVALID = ScriptGuard.isNeeded() ? 101 : 1;

@@ -79,7 +79,10 @@ public final class ControlCommands {
         return reply;
     }
 
-    /** Returns the note that keeps a run from passing if a fault was requested in vain. A script may ignore the reply. */
+    /**
+     * Returns a note for the history if the command requested a fault that was not injected. The note keeps the run
+     * from passing even if a script ignores the reply.
+     */
     static Optional<NemesisEvent.Note> untested(String command, Reply reply) {
         String word = command.strip().split("\\s+", 2)[0];
         if (reply.status() == Status.DONE || WITHOUT_FAULT.contains(word)) {

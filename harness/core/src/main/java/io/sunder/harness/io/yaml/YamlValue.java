@@ -140,7 +140,9 @@ public final class YamlValue {
                 + node.getStartMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("");
     }
 
-    /** Returns an error at this value's position in the file, or at the origin of a value that was {@link #with set}. */
+    /**
+     * Returns an error at this value's position in the file, or at the origin of a value that was {@link #with set}.
+     */
     public ScenarioException error(String problem) {
         Optional<Mark> start = node.getStartMark();
         int line = start.map(mark -> mark.getLine() + 1).orElse(0);

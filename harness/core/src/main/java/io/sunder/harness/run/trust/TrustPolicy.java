@@ -64,13 +64,18 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
                 && !seal.hasConsent(file, withPrograms(text, privileges));
     }
 
-    /** An application without a {@code directory} runs the programs that lie next to its scenario. */
+    /**
+     * Returns whether a program is in the scenario's own directory, as for an application without a {@code directory}.
+     */
     private static boolean usesOwnDirectory(Path file, List<Privilege> privileges) {
         String directory = file.toAbsolutePath().resolveSibling("").normalize().toString();
         return programs(privileges).anyMatch(program -> program.startsWith(directory));
     }
 
-    /** The consent includes the privileges, which an override may have hidden, and the content of a target file. */
+    /**
+     * Returns the content to which a consent applies: the scenario's text, its privileges, which may depend on
+     * overrides, and the content of each program that is a file, such as a target file.
+     */
     private static String withPrograms(String text, List<Privilege> privileges) {
         StringBuilder all = new StringBuilder(text);
         privileges.forEach(privilege -> all.append('\0').append(privilege));

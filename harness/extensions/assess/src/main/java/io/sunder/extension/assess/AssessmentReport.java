@@ -100,7 +100,8 @@ public final class AssessmentReport {
     }
 
     /**
-     * Returns what the table cannot show: its marks, runs without a clear result, lasting outages, and the failures that do not apply.
+     * Returns what the table cannot show: its marks, runs without a clear result, lasting outages, and the failures
+     * that do not apply.
      */
     List<String> footnotes() {
         Map<String, List<String>> namesByText = new LinkedHashMap<>();

@@ -44,8 +44,8 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
     }
 
     /**
-     * Returns what was asked of this failure. Any failure must have been tried. One that is not required may lose what the
-     * settings allow, and may show a known bug of Kafka. A required one must not lose records, or be able to.
+     * Returns what was asked of this failure. Any failure must have been tried. One that is not required may lose what
+     * the settings allow, and may show a known bug of Kafka. A required one must not lose records, or be able to.
      */
     List<Item> items(boolean required) {
         String name = failure().name();

@@ -118,7 +118,7 @@ public final class CrashSweep {
         return new SweepSchedule(swept).mayMissCommits(applicationOf(swept), pointsOf(run));
     }
 
-    /** Another build of the application may have effects for which the run has no points. */
+    /** Refuses another build of the application, which may have effects for which the run has no points. */
     private static void requireUnchangedBuild(SavedRun run, Application application) {
         Optional<String> recorded = RunException.wrapIo(
                         SimulationRecord.FILE + " cannot be read", () -> SimulationRecord.read(run.directory()))
@@ -173,7 +173,7 @@ public final class CrashSweep {
         }
     }
 
-    /** The identity lacks the code that the command of an application loads from other files. */
+    /** Says that earlier results are reused, since the job's identity does not cover all code of the application. */
     private void noteEarlierResults() {
         if (!file.read().isEmpty()) {
             console.note(file.latest().size() + " results of an interrupted command count; name the scenario instead"

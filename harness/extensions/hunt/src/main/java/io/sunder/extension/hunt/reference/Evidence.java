@@ -68,7 +68,7 @@ final class Evidence {
         if (answer != ReferenceAnswer.PRE_EXISTING || hits().anyMatch(run -> !question.scenario.isCached(run))) {
             return answer;
         }
-        // The cache alone accepts nothing. On real nodes, a repeated run need not show the finding again.
+        // Cached runs alone never make a finding pre-existing. On real nodes, a repeated run may miss it by chance.
         boolean tried = !question.scenario.replaysExactly()
                 && question.scenario.ofReference.stream()
                         .anyMatch(run -> run.conclusive() && !question.scenario.isCached(run));
@@ -97,7 +97,9 @@ final class Evidence {
                 .filter(run -> run.size(question.cause(), rates.get(0).anomaly) > 0);
     }
 
-    /** Returns the seed of a cached run to repeat, if the finding would be accepted once the reference shows it again. */
+    /**
+     * Returns the seed of a cached run to repeat, if the finding would be accepted once the reference shows it again.
+     */
     Optional<Long> seedToRepeat() {
         return answer() == ReferenceAnswer.PENDING && answerOfAllRuns() == ReferenceAnswer.PRE_EXISTING
                 ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != question.seed))
