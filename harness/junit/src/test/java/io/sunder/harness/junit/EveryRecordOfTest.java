@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -23,12 +22,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The items of {@code everyRecordOf}. */
 class EveryRecordOfTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
-    private static final Function<TopicRecord, String> VALUE =
-            record -> record.value().orElseThrow();
+
+    private static String value(TopicRecord record) {
+        return record.value().orElseThrow();
+    }
 
     /** Each character is the value of one record. */
     private static ResultCounts counts(String inputs, String results) {
-        return new ResultCounts("in", records("in", inputs), VALUE, "out", records("out", results), VALUE);
+        return new ResultCounts(
+                "in",
+                records("in", inputs),
+                EveryRecordOfTest::value,
+                "out",
+                records("out", results),
+                EveryRecordOfTest::value);
     }
 
     private static List<TopicRecord> records(String topic, String values) {
@@ -157,7 +164,14 @@ class EveryRecordOfTest {
                 .map(key -> new TopicRecord(new Partition("in", 0), 0, Optional.of(key), Optional.of("a"), Map.of()))
                 .toList();
 
-        assertThatThrownBy(new ResultCounts("in", inputs, VALUE, "out", records("out", "aa"), VALUE)::missing)
+        assertThatThrownBy(
+                        new ResultCounts(
+                                "in",
+                                inputs,
+                                EveryRecordOfTest::value,
+                                "out",
+                                records("out", "aa"),
+                                EveryRecordOfTest::value)::missing)
                 .hasMessageContaining("choose unique ids");
     }
 }
