@@ -465,6 +465,18 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- The first tier has integration tests only in the distribution. Elsewhere Failsafe would start a JVM to find none. -->
+    <profile>
+      <id>first-tier</id>
+      <activation>
+        <property>
+          <name>!groups</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <!-- Spark is a large download that the command line does not need. -->
     <profile>
       <id>spark</id>

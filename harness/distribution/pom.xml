@@ -16,6 +16,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The parent skips the integration tests of the other modules in the first tier. -->
+    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <dependencies>

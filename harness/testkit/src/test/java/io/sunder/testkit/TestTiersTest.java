@@ -96,6 +96,18 @@ class TestTiersTest {
         return sources;
     }
 
+    /** The parent POM skips the integration tests of all other modules unless tags are selected. */
+    @Test
+    void theIntegrationTestsOfTheFirstTierAreInTheDistribution() throws IOException {
+        Path distribution = ROOT.resolve("harness/distribution");
+
+        problems(testSources(ROOT).stream()
+                .filter(file -> !file.startsWith(distribution))
+                .toList());
+
+        assertThat(usedTags).doesNotContain("verify");
+    }
+
     /** No module depends on these, so a build with {@code -pl} would leave their tests out. */
     @ParameterizedTest
     @CsvSource({"harness/junit-shaded", "harness/distribution"})
