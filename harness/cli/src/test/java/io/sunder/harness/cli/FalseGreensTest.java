@@ -168,6 +168,6 @@ class FalseGreensTest {
         Invocation quiet = campaign("--target target-broker --seeds 1..2 --quiet");
 
         quiet.expect(ExitCode.UNKNOWN, "1 of 2 runs not done");
-        assertThat(quiet.output()).startsWith("UNKNOWN  not all runs are done; 1 run: 1 as expected\n");
+        assertThat(quiet.output()).startsWith("UNKNOWN  1 of 2 runs did not take place\n");
     }
 }

@@ -94,10 +94,10 @@ public final class ProcessingAssert {
         }
         compared = true;
         new Nemesis(run).heal();
-        Map<TopicPartition, Extent> first = new HashMap<>();
+        Map<TopicPartition, PartitionOffsets> first = new HashMap<>();
         try (TestTopics topics = run.topics()) {
-            Processing last =
-                    Waits.lastState(timeout, () -> read(topics, output, exactlyOnce, first), Processing::isFinal);
+            ProcessingState last =
+                    Waits.lastState(timeout, () -> read(topics, output, exactlyOnce, first), ProcessingState::isFinal);
             last.requirePassed(last.isFinal() ? List.of() : List.of("waited for " + DurationText.format(timeout)));
         }
     }
@@ -111,30 +111,31 @@ public final class ProcessingAssert {
     }
 
     /**
-     * Reads the backlog and the extents first, because the records that follow them are then complete.
+     * Reads the backlog and the offsets first, because the records that follow them are then complete.
      *
-     * @param first the extents of the input when they were first read
+     * @param first the offsets of the input when they were first read
      */
-    private Processing read(TestTopics topics, String output, boolean exactlyOnce, Map<TopicPartition, Extent> first) {
+    private ProcessingState read(
+            TestTopics topics, String output, boolean exactlyOnce, Map<TopicPartition, PartitionOffsets> first) {
         Observer observer = run.live().observer();
         List<Item> incomplete = new ArrayList<>();
         try {
-            for (Extent now : topics.extents(input, observer::logEndOffsets)) {
+            for (PartitionOffsets now : topics.offsets(input, observer::logEndOffsets)) {
                 now.upTo(first.computeIfAbsent(now.partition(), any -> now))
                         .unreadable()
                         .ifPresent(incomplete::add);
             }
             if (exactlyOnce) {
                 topics.backlog(groups).between(input, output).ifPresent(incomplete::add);
-                topics.extents(output, observer::logEndOffsets)
+                topics.offsets(output, observer::logEndOffsets)
                         .forEach(now -> now.unreadable().ifPresent(incomplete::add));
             }
             ResultCounts counts =
                     new ResultCounts(input, topics.read(input), inputId, output, topics.read(output), resultId);
-            return new Processing(counts, incomplete, exactlyOnce);
+            return new ProcessingState(counts, incomplete, exactlyOnce);
         } catch (KafkaException e) {
             ResultCounts none = new ResultCounts(input, List.of(), inputId, output, List.of(), resultId);
-            return new Processing(
+            return new ProcessingState(
                     none,
                     List.of(new Item.Untested(input + " and " + output + " cannot be read: " + e.getMessage())),
                     false);

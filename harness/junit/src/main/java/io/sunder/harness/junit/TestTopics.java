@@ -73,18 +73,18 @@ final class TestTopics implements AutoCloseable {
     }
 
     /**
-     * Returns the extent of each partition of a topic.
+     * Returns the offsets of each partition of a topic.
      *
      * @param logEnds requests the log end offsets by partition. A broker other than Kafka may not report them
      */
-    List<Extent> extents(String topic, Function<List<String>, Map<String, Long>> logEnds) {
+    List<PartitionOffsets> offsets(String topic, Function<List<String>, Map<String, Long>> logEnds) {
         List<TopicPartition> partitions = topics.partitions(topic);
         Map<String, Long> ends =
                 logEnds.apply(partitions.stream().map(TopicPartition::toString).toList());
-        List<Extent> extents = new ArrayList<>();
+        List<PartitionOffsets> offsets = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             long highWatermark = topics.endOffset(partition);
-            extents.add(new Extent(
+            offsets.add(new PartitionOffsets(
                     partition,
                     start.offset(partition),
                     topics.startOffset(partition),
@@ -92,7 +92,7 @@ final class TestTopics implements AutoCloseable {
                     highWatermark,
                     Math.max(highWatermark, ends.getOrDefault(partition.toString(), 0L))));
         }
-        return extents;
+        return offsets;
     }
 
     /** Returns the backlog of some groups or, if none is named, of all but those of Sunder's clients. */

@@ -63,7 +63,7 @@ class EveryRecordOfTest {
             """)
     void eachInputNeedsAResultOfItsOwn(
             String inputs, String results, boolean exactlyOnce, Result result, boolean isFinal) {
-        Processing processing = new Processing(counts(inputs, results), List.of(), exactlyOnce);
+        ProcessingState processing = new ProcessingState(counts(inputs, results), List.of(), exactlyOnce);
 
         assertThat(Decision.of(processing.items()).result()).isEqualTo(result);
         assertThat(processing.isFinal()).isEqualTo(isFinal);
@@ -79,10 +79,10 @@ class EveryRecordOfTest {
             """)
     void anInputThatCannotBeReadDoesNotPass(
             String state, long first, long logStart, long stable, long highWatermark, long logEnd, Result result) {
-        Extent extent = new Extent(IN, first, logStart, stable, highWatermark, logEnd);
+        PartitionOffsets offsets = new PartitionOffsets(IN, first, logStart, stable, highWatermark, logEnd);
 
-        Processing processing =
-                new Processing(counts("a", "a"), extent.unreadable().stream().toList(), false);
+        ProcessingState processing = new ProcessingState(
+                counts("a", "a"), offsets.unreadable().stream().toList(), false);
 
         assertThat(Decision.of(processing.items()).result()).as(state).isEqualTo(result);
         assertThat(processing.isFinal()).isEqualTo(result == Result.PASSED);
@@ -90,12 +90,15 @@ class EveryRecordOfTest {
 
     @Test
     void onlyWhatWasWrittenBeforeTheAssertionMustBecomeReadable() {
-        Extent first = new Extent(IN, 0, 0, 5, 10, 10);
+        PartitionOffsets first = new PartitionOffsets(IN, 0, 0, 5, 10, 10);
 
-        assertThat(new Extent(IN, 0, 0, 10, 20, 22).upTo(first).unreadable()).isEmpty();
-        assertThat(new Extent(IN, 0, 0, 9, 20, 22).upTo(first).unreadable()).isPresent();
+        assertThat(new PartitionOffsets(IN, 0, 0, 10, 20, 22).upTo(first).unreadable())
+                .isEmpty();
+        assertThat(new PartitionOffsets(IN, 0, 0, 9, 20, 22).upTo(first).unreadable())
+                .isPresent();
         // An election has truncated the log.
-        assertThat(new Extent(IN, 0, 0, 7, 7, 7).upTo(first).unreadable()).isEmpty();
+        assertThat(new PartitionOffsets(IN, 0, 0, 7, 7, 7).upTo(first).unreadable())
+                .isEmpty();
     }
 
     /** Each topic has one partition with two readable records. The group "first" has committed all of "in". */
@@ -145,7 +148,7 @@ class EveryRecordOfTest {
 
     @Test
     void aFailureHasAFirstLineAndExamples() {
-        assertThatThrownBy(() -> new Processing(counts("ab", "AB"), List.of(), false).requirePassed(List.of()))
+        assertThatThrownBy(() -> new ProcessingState(counts("ab", "AB"), List.of(), false).requirePassed(List.of()))
                 .hasMessageStartingWith("FAILED  2 of 2 records of in have no result in out\n")
                 .hasMessageContainingAll("'a' at offset 0 of in-0", "byKey()", "'A'");
     }

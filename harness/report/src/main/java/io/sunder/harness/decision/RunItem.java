@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param name such as {@code stale-az seed 3}; empty for a job's only run, whose first line is that of its verdict
  * @param findings all violations of an invalid run; none if they are not available, so that none can be accepted
- * @param gaps the reasons for an unknown verdict that {@linkplain Gaps count}
+ * @param gaps the reasons for an unknown verdict that {@linkplain EvidenceGaps count}
  * @param guarantees what the verdict says has happened
  */
 public record RunItem(
@@ -63,7 +63,7 @@ public record RunItem(
                 verdict.outcome(),
                 expected,
                 findings,
-                Gaps.messages(verdict, expected, violations),
+                EvidenceGaps.messages(verdict, expected, violations),
                 verdict.guarantees());
     }
 

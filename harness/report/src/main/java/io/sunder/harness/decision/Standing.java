@@ -29,6 +29,7 @@ public enum Standing {
         }
         // A recognized bug that is more frequent than on the reference is a regression, whatever the baseline says.
         boolean baselineDecides = answer.isEmpty()
+                || !isComparable(finding)
                 || (finding.isKnown() && finding.signature().bugs().isEmpty());
         if (baselineDecides) {
             return finding.isKnown() ? KNOWN : NEW;
@@ -39,6 +40,11 @@ public enum Standing {
             case PRESUMED -> PRESUMED;
             case PRE_EXISTING -> KNOWN;
         };
+    }
+
+    /** Returns false if the settings allow a finding. The reference has the same settings, so it cannot excuse that. */
+    public static boolean isComparable(ViolationGroup finding) {
+        return !finding.signature().isAllowedBySettings();
     }
 
     /** Returns whether a finding is known or presumed. */

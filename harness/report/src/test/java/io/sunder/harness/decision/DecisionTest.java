@@ -271,7 +271,7 @@ class DecisionTest {
                 .map(kind -> UnknownReason.unread(UnknownReason.Kind.valueOf(kind), kind, partitions))
                 .toList();
 
-        assertThat(Gaps.unexplained(reasons, List.of(group(anomaly, place, recognized))))
+        assertThat(EvidenceGaps.unexplained(reasons, List.of(group(anomaly, place, recognized))))
                 .hasSize(remaining);
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.anomaly.PartitionFindings.PossibleLoss;
 import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.anomaly.PartitionFindings.PossibleLoss;
 import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;

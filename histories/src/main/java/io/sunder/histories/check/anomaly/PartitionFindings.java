@@ -22,10 +22,6 @@ public final class PartitionFindings {
     private final PartitionCheck partition;
     private final Report report;
 
-    /** The arguments of {@link #addLoss}. */
-    record PossibleLoss(
-            AnomalyKind kind, int row, Ruling ruling, boolean consequence, Supplier<AnomalyEvidence> evidence) {}
-
     public PartitionFindings(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.report = report;
@@ -97,15 +93,15 @@ public final class PartitionFindings {
      * Adds an anomaly that was held back. The default requirements forbid it only if its record is known to be lost.
      */
     void add(PossibleLoss loss, boolean proven) {
-        if (proven && loss.ruling.isPermitted()) {
+        if (proven && loss.ruling().isPermitted()) {
             report.addAllowedLoss(
-                    loss.kind,
-                    loss.consequence ? Role.CONSEQUENCE : Role.BREACH,
+                    loss.kind(),
+                    loss.consequence() ? Role.CONSEQUENCE : Role.BREACH,
                     partition.name(),
-                    () -> example(loss.ruling.clause(), loss.evidence.get()),
-                    loss.evidence);
+                    () -> example(loss.ruling().clause(), loss.evidence().get()),
+                    loss.evidence());
         } else {
-            add(loss.kind, loss.ruling, loss.consequence, loss.evidence);
+            add(loss.kind(), loss.ruling(), loss.consequence(), loss.evidence());
         }
     }
 

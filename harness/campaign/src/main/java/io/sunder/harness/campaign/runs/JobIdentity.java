@@ -5,6 +5,7 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.Seal.SecretDigest;
+import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.ImageSettings;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
@@ -93,6 +94,11 @@ public record JobIdentity(
     /** Returns a copy that stands for the same job on any build of its programs. */
     public JobIdentity onAnyBuild() {
         return new JobIdentity(target, "", runtime, engine, images, settings, secrets);
+    }
+
+    /** Returns whether the job runs on a runtime. */
+    public boolean isOn(ClusterRuntime other) {
+        return runtime.equals(other.name());
     }
 
     /** Returns a hash of everything but the secrets. It is the same on every machine. */

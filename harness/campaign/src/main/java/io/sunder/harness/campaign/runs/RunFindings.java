@@ -1,6 +1,6 @@
 package io.sunder.harness.campaign.runs;
 
-import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.EvidenceGaps;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.Fact;
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The violations of a run, and what decides whether they fail it.
  *
  * @param groups the violations by signature, with the tickets of the baseline that was applied last
- * @param gaps the reasons for an unknown verdict that {@linkplain Gaps count}
+ * @param gaps the reasons for an unknown verdict that {@linkplain EvidenceGaps count}
  * @param expectedAnomalies the anomalies that the scenario expects, if it names any
  * @param guarantees what happened, and the status of each guarantee
  * @param compared the results of the comparison with a reference build

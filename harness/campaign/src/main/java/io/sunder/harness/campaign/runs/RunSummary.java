@@ -1,7 +1,7 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.EvidenceGaps;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
@@ -111,7 +111,7 @@ public record RunSummary(
                     .max()
                     .orElse(0);
             // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.
-            boolean clusterFailed = Gaps.unexplained(verdict.unknown(), run.violations()).stream()
+            boolean clusterFailed = EvidenceGaps.unexplained(verdict.unknown(), run.violations()).stream()
                             .anyMatch(reason -> reason.category() == UnknownReason.Category.CLUSTER)
                     && !verdict.hasUnknown(UnknownReason.Category.MACHINE)
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
@@ -158,7 +158,7 @@ public record RunSummary(
                 verdict.provenance(),
                 new RunFindings(
                         run.violations(),
-                        Gaps.messages(verdict, expected, run.violations()),
+                        EvidenceGaps.messages(verdict, expected, run.violations()),
                         expected.anomalies(),
                         verdict.guarantees()));
     }

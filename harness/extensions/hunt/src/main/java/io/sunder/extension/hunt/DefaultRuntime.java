@@ -47,9 +47,7 @@ public final class DefaultRuntime {
 
     private static Optional<String> obstacle(HuntSettings simulated) {
         boolean resumesOnRealNodes = new JobFile(simulated.directory())
-                .read().values().stream()
-                        .anyMatch(earlier ->
-                                !earlier.runtime().equals(simulated.runtime().name()));
+                .read().values().stream().anyMatch(earlier -> !earlier.isOn(simulated.runtime()));
         if (resumesOnRealNodes) {
             return Optional.of("the hunt in " + simulated.directory() + " was started on real nodes");
         }

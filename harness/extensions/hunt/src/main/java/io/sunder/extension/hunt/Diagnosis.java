@@ -7,7 +7,7 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.Symptom;
-import io.sunder.harness.decision.Gaps;
+import io.sunder.harness.decision.EvidenceGaps;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.runner.RunResult;
@@ -47,7 +47,7 @@ record Diagnosis(Verdict verdict, RunSummary result, Optional<String> symptom) {
         if (verdict.unknown().stream().anyMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY)) {
             return new Diagnosis(verdict, result, Optional.of(NEVER_READY));
         }
-        List<UnknownReason> gaps = Gaps.unexplained(verdict.unknown(), run.violations());
+        List<UnknownReason> gaps = EvidenceGaps.unexplained(verdict.unknown(), run.violations());
         if (gaps.stream().allMatch(reason -> reason.category() == UnknownReason.Category.VACUOUS)) {
             // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
             result = result.withFindings(

@@ -239,6 +239,15 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void theReferenceDoesNotExcuseALossThatTheSettingsAllow() throws Exception {
+        Behaviour allowed = always(new ViolationGroup(
+                new Signature(LOST_WRITE, Set.of(Fact.ALLOWED_BY_SETTINGS)), Map.of("orders-0", 3L)));
+
+        expect(run(allowed, allowed), Result.FAILED);
+        assertThat(runsOnReference()).isZero();
+    }
+
+    @Test
     void aMuchLargerLossIsARegression() throws Exception {
         expect(
                 run(always(in("orders-0", LOST_WRITE, 69)), always(in("orders-0", LOST_WRITE, 3))),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.cli.option.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,11 +68,23 @@ class HuntFalseGreensTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 0", "3, 2"})
-    void aHuntNeedsAVerdictInHalfOfItsEpisodes(int vacuous, int exitCode) throws IOException {
-        hunted(2 + vacuous, vacuous, "");
-        pass("h", "hunt", 1, 2);
+    @CsvSource({"1, 0", "2, 2"})
+    void aHuntNeedsAVerdictInNineTenthsOfItsEpisodes(int vacuous, int exitCode) throws IOException {
+        hunted(9 + vacuous, vacuous, "");
+        pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
         sunder("merge ~h --folder ~m").expect(exitCode);
+    }
+
+    @Test
+    void anEpisodeWithoutAVerdictCountsOnlyIfItsClusterDidNotRecover() throws IOException {
+        hunted(10, 0, "");
+        pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
+        new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 10, Status.UNKNOWN));
+        sunder("merge ~h --folder ~m").expect(ExitCode.VALID, "9 of 10 episodes");
+        assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"0\"");
+
+        hunted(10, 0, "\"no-recovery\":[10]");
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 10 found no-recovery");
     }
 
     @Test

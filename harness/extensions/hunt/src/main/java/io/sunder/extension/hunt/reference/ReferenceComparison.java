@@ -145,7 +145,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
                         group,
                         new FindingAttribution(
                                 ReferenceAnswer.PRESUMED, cause, reference + " is known to have this bug"));
-            } else if (unexpected.contains(group)) {
+            } else if (unexpected.contains(group) && Standing.isComparable(group)) {
                 first.put(group, new FindingAttribution(ReferenceAnswer.PENDING, cause, "not yet run on " + reference));
             }
         }

@@ -12,7 +12,7 @@ import org.opentest4j.AssertionFailedError;
  *
  * @param incomplete the reasons why the counts may lack records, or may still change
  */
-record Processing(ResultCounts counts, List<Item> incomplete, boolean exactlyOnce) {
+record ProcessingState(ResultCounts counts, List<Item> incomplete, boolean exactlyOnce) {
 
     /** Returns whether waiting would change nothing: all inputs are known, and each has a result. */
     boolean isFinal() {

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Selects the reasons for an unknown verdict that keep a run from passing even if all its findings are accepted. */
-public final class Gaps {
+public final class EvidenceGaps {
     /** The anomalies with which consumers cannot reach the end of a partition. */
     private static final Set<AnomalyKind> STALLS = Set.of(AnomalyKind.NO_PROGRESS, AnomalyKind.HANGING_TRANSACTION);
 
-    private Gaps() {}
+    private EvidenceGaps() {}
 
     /**
      * Returns the reasons that no violation explains. A recognized bug that has stalled a partition explains the

@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param firstOffset the end offset before the test
  * @param logEndOffset the end of the longest replica, which includes every acknowledged record that still exists
  */
-record Extent(
+record PartitionOffsets(
         TopicPartition partition,
         long firstOffset,
         long logStartOffset,
@@ -19,9 +19,10 @@ record Extent(
         long logEndOffset) {
 
     /** Returns a copy that ends no later than an earlier one, so that a producer which continues is not waited for. */
-    Extent upTo(Extent earlier) {
+    PartitionOffsets upTo(PartitionOffsets earlier) {
         long end = Math.min(logEndOffset, earlier.logEndOffset);
-        return new Extent(partition, firstOffset, logStartOffset, lastStableOffset, Math.min(highWatermark, end), end);
+        return new PartitionOffsets(
+                partition, firstOffset, logStartOffset, lastStableOffset, Math.min(highWatermark, end), end);
     }
 
     /** Returns why a read would miss some of the records; empty if it would not. */
