@@ -189,9 +189,11 @@ class FaultImpactTest {
         "2, true, true, VALID",
         "3, true, true, UNKNOWN",
         "500, true, false, VALID",
-        "500, false, true, VALID"
+        "4, false, true, VALID",
+        "500, false, true, UNKNOWN",
+        "500, false, false, VALID"
     })
-    void anOpenLoopMustOfferHalfOfAWrittenRate(int rate, boolean openLoop, boolean written, Verdict.Outcome outcome)
+    void aLoopMustOfferItsShareOfAWrittenRate(int rate, boolean openLoop, boolean written, Verdict.Outcome outcome)
             throws Exception {
         sends(0, 20, 10);
 

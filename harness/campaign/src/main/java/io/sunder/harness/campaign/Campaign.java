@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +59,7 @@ public final class Campaign {
     private int runsWithNodes = DEFAULT_RUNS_WITH_NODES;
     private Optional<Path> compareWith = Optional.empty();
 
+    private Supplier<List<String>> skipped = List::of;
     private Consumer<ClusterRuntime> preparation = runtime -> {};
     private RunConfigurer configurer = (source, text, store) -> new RunSettings(
             ScenarioFile.parse(source, text), text, store, new LinkEngine.Auto(), RunSettings.DEFAULT_READY_TIMEOUT);
@@ -152,6 +154,12 @@ public final class Campaign {
         return this;
     }
 
+    /** Sets the source of {@link CampaignPlan#skipped}. It is asked after all scenarios have been configured. */
+    public Campaign skipping(Supplier<List<String>> skipped) {
+        this.skipped = skipped;
+        return this;
+    }
+
     /** Sets what is done before the first run with each runtime that has to start nodes. */
     public Campaign prepareWith(Consumer<ClusterRuntime> preparation) {
         this.preparation = preparation;
@@ -168,7 +176,7 @@ public final class Campaign {
         CampaignSources scenarios = new CampaignSources(sources, configurer, new RunStore(path).root(), reference);
         List<RunKey> entries = seeds.map(scenarios::entries).orElseGet(scenarios::entries);
         String seedText = seeds.map(Seeds::text).orElseGet(() -> listSeeds(entries));
-        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities());
+        CampaignPlan all = new CampaignPlan(entries, seedText, scenarios.identities(), skipped.get());
         CampaignPlan plan = all.withEntries(shard.of(all.entries()));
         if (plan.entries().isEmpty()) {
             throw new UsageException("shard " + shard + " has no runs; use fewer shards or more seeds");

@@ -111,7 +111,8 @@ final class CampaignRun {
                 .baseline(known)
                 .fresh(own.fresh.enabled)
                 .keep(own.keepAll, UsageException.requireAtLeast(0, "--keep-nodes", own.runsWithNodes))
-                .configure(this::settings);
+                .configure(this::settings)
+                .skipping(options::skipped);
         own.seeds.ifPresent(campaign::seeds);
         own.reference.read().ifPresent(campaign::reference);
         own.compare.directory.ifPresent(campaign::compareWith);

@@ -198,8 +198,8 @@ final class SingleRun {
         RunKey key = PlannedRun.of(settings).key();
         ExpectedVerdict expected = settings.scenario().expected();
         RunSummary classified = RunSummary.of(key, expected, result).against(known);
-        Decision decision = Decision.of(List.of(
-                RunItem.of(result.verdict(), expected, classified.findings().groups())));
+        Decision decision = Decision.of(options.withSkipped(List.of(
+                RunItem.of(result.verdict(), expected, classified.findings().groups()))));
         RunOutput output = new RunOutput(console, result.verdict(), decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
         output.expecting(expected).comparing(classified, known).printVerdict(result.directory());

@@ -97,7 +97,7 @@ final class UpCommand implements Callable<Integer> {
             RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
                     .with(listener.clients())
                     .execute(Instant.now(), listener);
-            Decision decision = listener.decision(result.verdict());
+            Decision decision = Decision.of(options.withSkipped(listener.items(result.verdict())));
             RunOutput output = new RunOutput(console, result.verdict(), decision);
             listener.describeAppended().ifPresent(output::appended);
             output.printVerdict(result.directory());

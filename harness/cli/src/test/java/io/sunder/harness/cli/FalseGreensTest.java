@@ -160,6 +160,19 @@ class FalseGreensTest {
         sunder("run ~shrink/scenario.yaml --print").expect(ExitCode.USAGE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 0"})
+    void aCampaignDoesNotPassWithoutARequiredFaultThatWasOmitted(boolean optional, int exitCode) throws IOException {
+        write(
+                "a.yaml",
+                "name: a\nfaults: [{at: 1s, kill: 1, for: 1s}, {id: link, at: 2s, hold: {from: 1, to: 2, api: Fetch, message: request}, for: 1s, optional: "
+                        + optional + "}]\n");
+        campaign("--target ~own.yaml --adapt --seeds 1").expect(ExitCode.UNKNOWN);
+        pass("c", "a", 1);
+
+        sunder("merge ~c --folder ~m").expect(exitCode);
+    }
+
     @Test
     void aQuietCampaignResumesALoudOneAndPrintsOnlyItsVerdict() {
         campaign("--target target-broker --seeds 1..2").expect(ExitCode.UNKNOWN);

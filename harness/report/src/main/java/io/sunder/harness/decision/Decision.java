@@ -55,7 +55,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
             return new Decision(result, label(runs.get(0)), runs.get(0).reason(), damaged);
         }
         if (result != Result.PASSED) {
-            long others = runs.stream().filter(run -> run.result() == result).count() - 1;
+            long others =
+                    runs.stream().filter(run -> run.result() == result).count() - (worst instanceof Item.Check ? 0 : 1);
             String more =
                     result == Result.FAILED && others > 0 ? " (and " + counted(others, "more run") + " failed)" : "";
             return new Decision(

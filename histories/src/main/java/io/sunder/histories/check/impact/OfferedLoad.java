@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares the sends that an open loop has offered with its rate, during each fault and in the time without faults. The
- * rate of a closed loop is only an upper limit.
+ * Compares the offered sends with the rate, during each fault and in the time without faults. A closed loop is meant to
+ * slow down during a fault, so only its time without faults counts.
  */
 public final class OfferedLoad {
     /** Below this share of any rate, the verdict has a warning. */
@@ -34,6 +34,9 @@ public final class OfferedLoad {
     /** Below this share of a written rate, the run has not tested the requested load. */
     private static final double REQUIRED_SHARE = 0.5;
 
+    /** The same for a closed loop, which also slows down with the machine. */
+    private static final double REQUIRED_SHARE_OF_CLOSED_LOOP = 0.25;
+
     /** A rate is a number of sends per second, so a shorter time does not show it. */
     private static final double MIN_SECONDS = 1;
 
@@ -41,7 +44,9 @@ public final class OfferedLoad {
 
     /** Returns a warning about the row with the fewest offered sends, if they clearly fall short of the rate. */
     public static Optional<String> warning(HistoryIndex history, List<FaultImpact> rows) {
-        return openLoop(history)
+        return history.expectations()
+                .load()
+                .filter(Load::openLoop)
                 .flatMap(load -> rows.stream()
                         .filter(row -> fallsShort(
                                 row.offeredPerSecond() * seconds(row),
@@ -54,28 +59,28 @@ public final class OfferedLoad {
     /** Makes the verdict unknown if a written rate was not offered, not counting the time of outages. */
     public static void check(RunEvidence run, Report report) {
         HistoryIndex history = run.history();
-        Optional<Load> load = openLoop(history).filter(Load::written);
+        Optional<Load> load = history.expectations().load().filter(Load::written);
         if (load.isEmpty()) {
             return;
         }
-        double required = REQUIRED_SHARE * (double) load.get().rate();
+        boolean open = load.get().openLoop();
+        double required = (open ? REQUIRED_SHARE : REQUIRED_SHARE_OF_CLOSED_LOOP)
+                * (double) load.get().rate();
         List<FaultImpact> rows = ImpactTable.of(history, run.partitions().partitions());
         Map<Part, SendTotals> parts = SendTotals.byPart(history);
         for (int i = 0; i < rows.size(); i++) {
             FaultImpact row = rows.get(i);
             SendTotals sends = parts.getOrDefault(new Part(FaultPeriods.WITHOUT_FAULTS + i, false), new SendTotals());
-            if (fallsShort((double) sends.offered(), required, seconds(row))
+            if ((open || row.faults().isEmpty())
+                    && fallsShort((double) sends.offered(), required, seconds(row))
                     && fallsShort((double) sends.offered(), required, nanosWithoutOutage(run, rows, sends) / 1e9)) {
                 report.add(new UnknownReason(
                         UnknownReason.Kind.RATE_NOT_OFFERED,
-                        "vacuous: " + describe(row, load.get()) + ", and no outage explains that"));
+                        "vacuous: " + describe(row, load.get())
+                                + (open ? ", and no outage explains that" : "; raise or remove 'in-flight'")));
                 return;
             }
         }
-    }
-
-    private static Optional<Load> openLoop(HistoryIndex history) {
-        return history.expectations().load().filter(Load::openLoop);
     }
 
     private static double seconds(FaultImpact row) {

@@ -16,14 +16,22 @@ import java.util.stream.Collectors;
  * @param entries one entry for each of its runs
  * @param seeds their seeds in the user's notation, such as {@code 1..50}
  * @param identities by the name of the scenario
+ * @param skipped one sentence for each thing that was asked for and that no run will test
  */
-public record CampaignPlan(List<RunKey> entries, String seeds, Map<String, JobIdentity> identities) {
+public record CampaignPlan(
+        List<RunKey> entries, String seeds, Map<String, JobIdentity> identities, List<String> skipped) {
     public CampaignPlan {
         entries = List.copyOf(entries);
+        skipped = List.copyOf(skipped);
+    }
+
+    /** Creates a plan that skips nothing. */
+    public CampaignPlan(List<RunKey> entries, String seeds, Map<String, JobIdentity> identities) {
+        this(entries, seeds, identities, List.of());
     }
 
     public CampaignPlan withEntries(List<RunKey> entries) {
-        return new CampaignPlan(entries, seeds, identities);
+        return new CampaignPlan(entries, seeds, identities, skipped);
     }
 
     /** Returns the entries that have no result in the list. */

@@ -79,7 +79,7 @@ public record CampaignReport(
                 results,
                 files,
                 List.of(),
-                List.of(),
+                plan.skipped(),
                 Optional.empty(),
                 Baseline.NONE,
                 OptionalInt.empty());

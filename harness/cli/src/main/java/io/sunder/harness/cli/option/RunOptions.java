@@ -1,8 +1,10 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.run.Adaptation;
@@ -16,8 +18,13 @@ import io.sunder.histories.verdict.Printable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -29,8 +36,11 @@ public final class RunOptions {
     @Option(
             names = "--adapt",
             description =
-                    "Adapt the scenario to the target's capabilities, and print the changes: use fewer brokers, move faults from broker links to client links, skip unsupported faults.")
+                    "Adapt the scenario to the target's capabilities, and print the changes: use fewer brokers, move faults from broker links to client links, omit unsupported faults. A run cannot pass without a required fault; to accept the changes, save them with --print.")
     private boolean adapt;
+
+    /** For each scenario that was parsed, by its source, the required faults that {@code --adapt} has omitted. */
+    private final Map<String, List<String>> omitted = new LinkedHashMap<>();
 
     @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers.")
     private Optional<Integer> brokers = Optional.empty();
@@ -120,10 +130,32 @@ public final class RunOptions {
     public Scenario parse(String source, String text) {
         Scenario scenario = trust.parse(source, text, overrides());
         printWarnings(scenario);
-        return adapt
-                ? UsageException.wrapInvalid(
-                        () -> Adaptation.of(scenario, change -> System.err.println("adapted   " + change)))
-                : scenario;
+        if (!adapt) {
+            return scenario;
+        }
+        Scenario adapted = UsageException.wrapInvalid(
+                () -> Adaptation.of(scenario, change -> System.err.println("adapted   " + change)));
+        Set<String> kept = adapted.faults().stream().map(FaultSpec::id).collect(Collectors.toSet());
+        omitted.put(
+                source,
+                scenario.faults().stream()
+                        .filter(fault -> !fault.optional() && !kept.contains(fault.id()))
+                        .map(fault -> "--adapt omitted the fault " + fault.id() + " of " + scenario.name())
+                        .toList());
+        return adapted;
+    }
+
+    /**
+     * Returns one sentence for each required fault that the scenarios have lost while they were {@linkplain #parse parsed}.
+     */
+    public List<String> skipped() {
+        return omitted.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the items of a job: its own, and one for each {@link #skipped} fault. */
+    public List<Item> withSkipped(List<? extends Item> own) {
+        return Stream.<Item>concat(own.stream(), skipped().stream().map(Item.Untested::new))
+                .toList();
     }
 
     /**

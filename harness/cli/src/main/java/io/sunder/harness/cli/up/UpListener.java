@@ -2,7 +2,6 @@ package io.sunder.harness.cli.up;
 
 import io.sunder.harness.broker.KafkaConfiguration;
 import io.sunder.harness.cluster.ClientAccess;
-import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.error.RunException;
@@ -254,20 +253,20 @@ public final class UpListener implements RunListener, AutoCloseable {
                 .map(events -> String.format(Locale.ROOT, "%,d events of yours are in the history", events.count()));
     }
 
-    /** Decides the run, once it has this verdict. */
-    public Decision decision(Verdict verdict) {
-        return decision(verdict, exitCode);
+    /** Returns what was asked of the run, once it has this verdict. */
+    public List<Item> items(Verdict verdict) {
+        return items(verdict, exitCode);
     }
 
     /**
-     * Decides a run and its command. The verdict includes the faults that were never injected.
+     * Returns the items of a run and its command. The verdict includes the faults that were never injected.
      *
      * @param exitCode empty if there is no command, or it did not exit on its own
      */
-    static Decision decision(Verdict verdict, OptionalInt exitCode) {
+    static List<Item> items(Verdict verdict, OptionalInt exitCode) {
         List<Item> items = new ArrayList<>(List.of(RunItem.of(verdict)));
         exitCode.ifPresent(code -> ofCommand(code).ifPresent(items::add));
-        return Decision.of(items);
+        return items;
     }
 
     private static Optional<Item> ofCommand(int exitCode) {

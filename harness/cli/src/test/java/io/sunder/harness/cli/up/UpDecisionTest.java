@@ -24,9 +24,9 @@ class UpDecisionTest {
             lost-write       | 7 | FAILED  | INVALID
             """)
     void bothTheRunAndTheCommandMustPass(String history, Integer exitCode, Result result, String label) {
-        Decision decision = UpListener.decision(
+        Decision decision = Decision.of(UpListener.items(
                 HistoryCheck.check(Path.of("../../histories/examples", history + ".jsonl")),
-                exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode));
+                exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode)));
 
         assertThat(decision.result()).isEqualTo(result);
         assertThat(decision.label()).isEqualTo(label);

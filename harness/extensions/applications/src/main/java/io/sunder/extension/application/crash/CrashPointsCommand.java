@@ -13,6 +13,7 @@ import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
+import io.sunder.harness.decision.RunItem;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
@@ -94,7 +95,8 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
             Path directory = Path.of(scenario);
             if (!Files.isDirectory(directory)) {
                 RunResult first = runWithoutCrash(shutdown.runs(), console);
-                Decision withoutCrash = Decision.of(first.verdict());
+                List<RunItem> run = List.of(RunItem.of(first.verdict()));
+                Decision withoutCrash = Decision.of(keepFaults ? options.withSkipped(run) : run);
                 if (withoutCrash.result() != Result.PASSED) {
                     console.note("no crash was tried, because the run is not valid without one");
                     new RunOutput(console, first.verdict(), withoutCrash).printVerdict(first.directory());
