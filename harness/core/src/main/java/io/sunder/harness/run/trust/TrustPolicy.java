@@ -3,6 +3,7 @@ package io.sunder.harness.run.trust;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.histories.verdict.Printable;
 import java.io.File;
@@ -47,7 +48,8 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
                             + "\nNothing was run. If you trust all of these, repeat the command with --trust."
                             + " Sunder remembers that until the file changes");
         }
-        notices.accept("trusting  " + Printable.line(source) + ", which uses:\n" + list);
+        // Whoever decides must see a whole command, but this notice is in the log of every nightly job.
+        notices.accept("trusting  " + Printable.line(source) + ", which uses:\n" + SecretSettings.maskedText(list));
         seal.rememberConsent(Path.of(source), withPrograms(text, privileges));
     }
 
