@@ -4,6 +4,7 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Guarantee;
@@ -15,9 +16,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +46,30 @@ public record Failure(Scenario written) {
             "all-nodes-crash",
             "power-loss");
 
+    /**
+     * The keys that a failure may have, with the keys of their mappings where those are restricted. The last five only
+     * declare the names that its faults use.
+     */
+    private static final Map<String, List<String>> KEYS = new TreeMap<>(Map.ofEntries(
+            Map.entry("name", List.of()),
+            Map.entry("about", List.of()),
+            Map.entry("faults", List.of()),
+            Map.entry("time-limit", List.of()),
+            Map.entry("after-last-heal", List.of()),
+            Map.entry("max-unavailable", List.of()),
+            Map.entry("require", List.of()),
+            Map.entry("brokers", List.of()),
+            Map.entry("controllers", List.of()),
+            Map.entry("racks", List.of()),
+            Map.entry("topics", List.of("name")),
+            Map.entry("workload", List.of("name"))));
+
+    private static final Requirements DURABILITY = Requirements.parse(List.of(Guarantee.DURABILITY.json()));
+
     /** Returns the failures that are bundled with Sunder, those of a single node or disk first. */
     public static List<Failure> standard() {
         return STANDARD.stream()
-                .map(name -> new Failure(ScenarioFile.parse(name, resource(name))))
+                .map(name -> new Failure(parse(name, resource(name))))
                 .toList();
     }
 
@@ -57,12 +81,42 @@ public record Failure(Scenario written) {
         }
     }
 
-    /** Reads a failure of the user's. Throws a {@link ScenarioException} if it is invalid or has no list of faults. */
-    public static Failure read(Path file) {
-        Scenario scenario = ScenarioFile.parse(file.toString(), ScenarioFile.text(file));
-        if (scenario.faults().isEmpty() || scenario.nemesis().isPresent()) {
-            throw new ScenarioException(file.toString(), "a failure needs a list of 'faults', and no 'nemesis'");
+    /** Parses a scenario, and refuses whatever in it would not reach the run. */
+    private static Scenario parse(String source, String text) {
+        Scenario scenario = ScenarioFile.parse(source, text);
+        YamlValue root = YamlValue.parse(source, text);
+        requireOnly(root, KEYS.keySet());
+        root.map().forEach((key, value) -> {
+            List<String> inner = KEYS.getOrDefault(key, List.of());
+            if (!inner.isEmpty()) {
+                value.oneOrList().stream().filter(YamlValue::isMap).forEach(part -> requireOnly(part, inner));
+            }
+        });
+        if (!List.of(Requirements.DEFAULT, DURABILITY).contains(scenario.requirements())) {
+            throw root.key("require")
+                    .error("a failure can require only durability; check other guarantees with 'sunder run'");
         }
+        if (scenario.faults().isEmpty()) {
+            throw new ScenarioException(source, "a failure needs a list of 'faults'");
+        }
+        return scenario;
+    }
+
+    private static void requireOnly(YamlValue mapping, Collection<String> keys) {
+        mapping.map().forEach((key, value) -> {
+            if (!keys.contains(key)) {
+                throw value.error(
+                        "has no effect in a failure, which may have only these keys here: " + String.join(", ", keys));
+            }
+        });
+    }
+
+    /**
+     * Reads a failure of the user's. Throws a {@link ScenarioException} if it is invalid, has no list of faults, or has
+     * a key or a requirement that an assessment would ignore.
+     */
+    public static Failure read(Path file) {
+        Scenario scenario = parse(file.toString(), ScenarioFile.text(file));
         List<Privilege> privileges = scenario.faults().stream()
                 .flatMap(spec -> spec.fault().declaration().privileges().stream())
                 .toList();
@@ -73,7 +127,7 @@ public record Failure(Scenario written) {
         }
         boolean replacesRequired = standard().stream()
                 .anyMatch(other -> other.name().equals(scenario.name()) && other.isRequiredByDefault());
-        return new Failure(replacesRequired ? scenario.requiring(Requirements.parse(List.of("durability"))) : scenario);
+        return new Failure(replacesRequired ? scenario.requiring(DURABILITY) : scenario);
     }
 
     public String name() {

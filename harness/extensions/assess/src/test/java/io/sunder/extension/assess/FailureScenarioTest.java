@@ -1,17 +1,22 @@
 package io.sunder.extension.assess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.extension.assess.input.Configuration;
+import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.ScenarioFile;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +58,29 @@ class FailureScenarioTest {
                             ScenarioFile.parse("a", text), text, Path.of("store"), RunSettings.DEFAULT_READY_TIMEOUT)));
             assertThat(texts).hasSize(applicable);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            require: [no-duplicates]              | can require only durability
+            require: [durability, order]          | can require only durability
+            expect: invalid                       | expect: has no effect
+            contract: {acks: all}                 | contract: has no effect
+            min-acknowledged: 100000              | min-acknowledged: has no effect
+            properties: {min.insync.replicas: 1}  | properties: has no effect
+            workload: {name: group, rate: 5}      | rate: has no effect
+            topics: [{name: a, partitions: 2}]    | partitions: has no effect
+            """)
+    void refusesWhatWouldNotReachTheRun(String line, String error, @TempDir Path folder) throws IOException {
+        String accepted = "name: own\nbrokers: 3\nfaults: [{at: 1s, pause: 1, for: 1s}]\n";
+        Path file = Files.writeString(folder.resolve("own.yaml"), accepted);
+        assertThat(Failure.read(file).name()).isEqualTo("own");
+
+        Files.writeString(file, accepted + line);
+
+        assertThatThrownBy(() -> Failure.read(file))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining(error);
     }
 
     @Test
