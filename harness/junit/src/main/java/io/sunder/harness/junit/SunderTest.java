@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * tests of the class share one cluster and its topics. They take turns, and each still has its own faults, history and
  * verdict.
  *
- * <p>When a test method returns, the verdict must be {@code valid}, or what the scenario expects. Only
+ * <p>When a test method returns, the verdict must be {@code valid}, or what {@code expect} says. Only
  * {@link HistoryAssert#isValid}, {@link HistoryAssert#isInvalid} and {@link HistoryAssert#isUnknown} replace that
  * expectation.
  *

@@ -59,7 +59,7 @@ final class TestRun implements RunListener, AutoCloseable {
         RunResult execute(Interruption stop, TestRun run) throws InterruptedException, IOException;
     }
 
-    private TestRun(RunSettings settings, boolean fullScenario) {
+    TestRun(RunSettings settings, boolean fullScenario) {
         this.settings = settings;
         this.fullScenario = fullScenario;
         this.overtime = new Overtime(settings.scenario().limits().minAcknowledged());
@@ -238,7 +238,7 @@ final class TestRun implements RunListener, AutoCloseable {
 
     /** Returns the outcome that the test has asserted, or else that which its scenario expects. */
     ExpectedVerdict expected() {
-        return asserted.orElse(fullScenario ? settings.scenario().expected() : ExpectedVerdict.VALID);
+        return asserted.orElse(settings.scenario().expected());
     }
 
     private <T> T get(CompletableFuture<T> future) throws InterruptedException {

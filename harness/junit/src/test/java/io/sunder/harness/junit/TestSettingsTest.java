@@ -53,6 +53,17 @@ class TestSettingsTest {
     @SunderTest(settings = "workload: {client: 'java:4.1.1'}")
     private static final class OtherClient {}
 
+    @SunderTest(settings = "expect: invalid")
+    private static final class ExpectsInvalid {}
+
+    @Test
+    void anExpectationInTheSettingsCountsLikeOneInAScenario() {
+        RunSettings settings = of(ExpectsInvalid.class, PLAIN, Map.of());
+
+        assertEquals("invalid", new TestRun(settings, false).expected().verdict());
+        assertEquals("invalid", new TestRun(settings, true).expected().verdict());
+    }
+
     @Test
     void rejectsAnotherReleaseOfTheJavaClient() {
         assertThrows(ExtensionConfigurationException.class, () -> of(OtherClient.class, PLAIN, Map.of()));
