@@ -44,12 +44,17 @@ public final class JUnitXml {
 
     /** Returns the document. */
     public static String of(CampaignReport report) {
+        return of(report, report.decision());
+    }
+
+    /** Returns the document of a job that has a decision of its own. Unless that has passed, a test case does not. */
+    public static String of(CampaignReport report, Decision decision) {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeCharacters("\n");
-            writeSuite(xml, report);
+            writeSuite(xml, report, decision);
             xml.writeEndDocument();
             xml.close();
             return text + "\n";
@@ -58,7 +63,8 @@ public final class JUnitXml {
         }
     }
 
-    private static void writeSuite(XMLStreamWriter xml, CampaignReport report) throws XMLStreamException {
+    private static void writeSuite(XMLStreamWriter xml, CampaignReport report, Decision decision)
+            throws XMLStreamException {
         List<ScenarioTest> tests = report.plan().entries().stream()
                 .map(RunKey::scenario)
                 .distinct()
@@ -67,7 +73,6 @@ public final class JUnitXml {
         List<String> elements =
                 new ArrayList<>(tests.stream().map(ScenarioTest::element).toList());
         // CI servers count a skipped test as passed.
-        Decision decision = report.decision();
         boolean incomplete = decision.result() != Result.PASSED
                 && (!report.shortfalls().isEmpty() || report.unexpected().isEmpty());
         if (incomplete) {

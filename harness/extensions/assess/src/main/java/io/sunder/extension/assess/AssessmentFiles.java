@@ -43,7 +43,7 @@ final class AssessmentFiles {
     static void write(AssessmentReport report) {
         Path directory = report.options.directory();
         RunDirectory.write(directory.resolve(JSON), json(report) + "\n");
-        RunDirectory.write(directory.resolve(JUNIT), JUnitXml.of(asCampaign(report)));
+        RunDirectory.write(directory.resolve(JUNIT), junit(report));
         RunDirectory.write(directory.resolve(CampaignHtml.FILE), html(report));
     }
 
@@ -90,8 +90,12 @@ final class AssessmentFiles {
         return json.put("scenario", run.file().toString());
     }
 
+    static String junit(AssessmentReport report) {
+        return JUnitXml.of(asCampaign(report), report.decision());
+    }
+
     /** Each failure is a test case, which passes unless it decides the exit code. */
-    static CampaignReport asCampaign(AssessmentReport report) {
+    private static CampaignReport asCampaign(AssessmentReport report) {
         List<RunKey> entries =
                 report.rows.stream().map(row -> row.result().key()).toList();
         List<RunSummary> results = report.rows.stream()

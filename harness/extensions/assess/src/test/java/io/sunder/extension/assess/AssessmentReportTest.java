@@ -6,7 +6,6 @@ import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
-import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.ScenarioFile;
@@ -50,14 +49,16 @@ class AssessmentReportTest {
 
         assertThat(report.decision().result()).isEqualTo(result);
         assertThat(report.decision().firstLine()).startsWith(firstLine);
-        assertThat(JUnitXml.of(AssessmentFiles.asCampaign(report)).contains("failures=\"0\" errors=\"0\""))
+        assertThat(AssessmentFiles.junit(report).contains("failures=\"0\" errors=\"0\""))
                 .isEqualTo(result == Result.PASSED);
     }
 
     @Test
     void anAssessmentWithoutARequiredFailureDoesNotPass() {
-        assertThat(report(Set.of(), run(TRIED, "valid", false)).decision().result())
-                .isEqualTo(Result.UNKNOWN);
+        AssessmentReport report = report(Set.of(), run(TRIED, "valid", false));
+
+        assertThat(report.decision().result()).isEqualTo(Result.UNKNOWN);
+        assertThat(AssessmentFiles.junit(report)).contains("errors=\"1\"", "no required failure applies");
     }
 
     private static FailureRun run(Failure failure, String kind, boolean permitted) {

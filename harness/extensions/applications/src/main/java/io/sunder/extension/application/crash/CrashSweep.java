@@ -18,7 +18,6 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.SavedRun;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
-import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
@@ -310,8 +309,7 @@ public final class CrashSweep {
                     .filter(line -> !line.isEmpty())
                     .toList();
         });
-        RunDirectory.write(
-                junitFile(), JUnitXml.of(report.asCampaign(run.scenario(false).name())));
+        RunDirectory.write(junitFile(), report.junit(run.scenario(false).name(), windows));
         RunDirectory.write(CrashPointSummary.file(run.directory()), summary.json() + "\n");
         RunDirectory base = RunDirectory.of(run.directory());
         ReportFile.write(base.history(), base.report());

@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.RunItem;
@@ -255,8 +256,12 @@ record SweepReport(
                 .toList();
     }
 
+    String junit(String scenario, List<Window> windows) {
+        return JUnitXml.of(asCampaign(scenario), decision(windows));
+    }
+
     /** Each effect is a test case with its worst result, so that the names stay the same from run to run. */
-    CampaignReport asCampaign(String scenario) {
+    private CampaignReport asCampaign(String scenario) {
         Map<String, RunSummary> worst = new LinkedHashMap<>();
         results.forEach((point, result) -> {
             String name = scenario + ": a crash" + ofProgram(point) + " " + point.describe();

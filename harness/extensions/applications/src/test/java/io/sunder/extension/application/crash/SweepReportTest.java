@@ -7,7 +7,6 @@ import io.sunder.extension.application.deployment.CrashPoint;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
-import io.sunder.harness.campaign.summary.JUnitXml;
 import io.sunder.harness.cluster.ProgramEffect;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Result;
@@ -72,12 +71,14 @@ class SweepReportTest {
         add(results, COMMIT, commit);
         SweepReport report = new SweepReport(application, true, schedule, points, sequence, results);
 
-        Decision decision = report.decision(
-                commit.equals("unsafe") ? List.of(new Window(List.of(COMMIT), "loses results", true)) : List.of());
+        List<Window> windows =
+                commit.equals("unsafe") ? List.of(new Window(List.of(COMMIT), "loses results", true)) : List.of();
+
+        Decision decision = report.decision(windows);
 
         assertThat(decision.result()).isEqualTo(result);
         assertThat(decision.firstLine()).startsWith(firstLine);
-        assertThat(JUnitXml.of(report.asCampaign("s")).contains("failures=\"0\" errors=\"0\""))
+        assertThat(report.junit("s", windows).contains("failures=\"0\" errors=\"0\""))
                 .isEqualTo(result == Result.PASSED);
     }
 
