@@ -121,6 +121,11 @@ public final class Requirements {
         return settings.applyTo(contract);
     }
 
+    /** Returns the default requirements, with only one of the {@link #assumed} settings. */
+    public Requirements assumingOnly(String field) {
+        return assuming(ContractOverrides.ofJson(settings.toJson().retain(field)));
+    }
+
     /** Returns the assumed settings, by the names of the contract's fields. */
     public Map<String, String> assumed() {
         return settings.text();

@@ -1,12 +1,16 @@
 package io.sunder.histories.verdict;
 
+import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says who must act on a violation: the user, whose settings allow it, or the developers of the broker. */
 final class Responsibility {
@@ -41,16 +45,52 @@ final class Responsibility {
      * to be right.
      */
     private static String brokenPromise(Verdict verdict) {
-        if (!verdict.requirements().assumed().isEmpty()) {
-            return "The assumed settings forbid this: "
-                    + verdict.requirements().assumed().entrySet().stream()
-                            .map(setting -> ContractJson.withKafkaName(setting.toString()))
-                            .collect(Collectors.joining(", "));
+        String assumed = verdict.requirements().assumed().entrySet().stream()
+                .filter(setting -> mayForbidMore(verdict.requirements().assumingOnly(setting.getKey()), verdict))
+                .map(setting -> ContractJson.withKafkaName(setting.toString()))
+                .collect(Collectors.joining(", "));
+        if (!assumed.isEmpty()) {
+            return "The assumed settings forbid this: " + assumed + "; the real ones may allow it";
         }
         return verdict.provenance()
                 .map(tested -> (tested.builtInClient() ? "The broker" : "The broker or the client")
                         + " broke its promise: your settings forbid this")
                 .orElse(
                         "The broker broke its promise, unless the history misstates your settings; --contract corrects them");
+    }
+
+    /** Returns whether an assumption can forbid a loss, or a read that goes back, which the real settings allow. */
+    private static boolean mayForbidMore(Requirements assumption, Verdict verdict) {
+        // A contract covers neither the acks of the user's own clients nor an election that a fault requests.
+        boolean overridesEvents = (assumption.hasSetting("acks")
+                        && !verdict.riskySettings().isEmpty())
+                || (assumption.forbidsUncleanElections() && !verdict.faults().isEmpty());
+        return overridesEvents
+                || Stream.concat(Stream.of(verdict.contract()), verdict.topicContracts().values().stream())
+                        .anyMatch(recorded -> mayForbidMore(assumption.applyTo(recorded), recorded));
+    }
+
+    private static boolean mayForbidMore(Contract assumed, Contract recorded) {
+        Contract strictest = Contract.strictest();
+        // A setting that is already at its strictest value cannot be assumed to be stricter.
+        boolean replacesWeakValue = Stream.<Function<Contract, Object>>of(
+                        Contract::acks,
+                        Contract::isolation,
+                        Contract::uncleanLeaderElection,
+                        Contract::cleanupPolicy,
+                        Contract::retention,
+                        Contract::retentionLimits,
+                        Contract::assignment,
+                        Contract::followerReads,
+                        Contract::eligibleLeaderReplicas)
+                .anyMatch(setting -> !setting.apply(recorded).equals(setting.apply(strictest))
+                        && !setting.apply(recorded).equals(setting.apply(assumed)));
+        return replacesWeakValue
+                || assumed.minInsyncReplicas() > recorded.minInsyncReplicas()
+                || assumed.replicationFactor() > recorded.replicationFactor()
+                || assumed.flushMessages() < recorded.flushMessages()
+                || assumed.resetsToEarliest() != recorded.resetsToEarliest()
+                || assumed.deliveryCountLimit() != recorded.deliveryCountLimit()
+                || !assumed.lifetimes().equals(recorded.lifetimes());
     }
 }

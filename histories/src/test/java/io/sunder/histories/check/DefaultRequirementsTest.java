@@ -227,7 +227,21 @@ class DefaultRequirementsTest extends HistoryCases {
                 .endsWith("only a part is allowed, by acks=1");
         assertThat(Histories.check(history, Requirements.assuming(Map.of("acks", "-1")))
                         .responsibility())
-                .contains("The assumed settings forbid this: acks=all");
+                .contains("The assumed settings forbid this: acks=all; the real ones may allow it");
+    }
+
+    @Test
+    void anAssumptionIsBlamedOnlyIfItCanForbidMore() {
+        Map<String, String> harmless = Map.of(
+                "acks", "all", "retention.ms", "604800000", "min.insync.replicas", "1", "enable.idempotence", "false");
+
+        assertThat(Histories.check(write(WITH_ACKS_ONE.replace("acks=1", "")), Requirements.assuming(harmless))
+                        .responsibility()
+                        .orElseThrow())
+                .startsWith("The broker broke its promise");
+        assertThat(Histories.check(write(WITH_ACKS_ONE), Requirements.assuming(harmless))
+                        .responsibility())
+                .contains("The assumed settings forbid this: acks=all; the real ones may allow it");
     }
 
     @Test
