@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "Searches for unknown bugs in short episodes of random faults.",
             "It simulates them if it can, shrinks new findings, and confirms them on real nodes. Run it again to resume.",
             "With a scenario, such as that of your application, only the faults are random.",
+            "A loss that the settings allow does not fail a hunt, unless the scenario has 'require: [durability]'.",
             "Each job has its own cluster or simulation worker, and needs about one CPU.",
             ""
         },

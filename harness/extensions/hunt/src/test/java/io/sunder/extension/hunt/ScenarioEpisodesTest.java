@@ -94,6 +94,8 @@ class ScenarioEpisodesTest {
     void anEpisodeDropsTheDefaultRequirementsAndKeepsTheWrittenOnes() {
         assertThat(episodes(GROUP + "require: order"))
                 .allMatch(episode -> episode.requirements().written().equals(List.of("contract", "order")));
+        assertThat(episodes(GROUP + "require: [durability]"))
+                .allMatch(episode -> episode.requirements().written().equals(List.of("contract", "durability")));
     }
 
     private static Stream<String> awaitedApis(Stream<FaultSpec> faults) {
