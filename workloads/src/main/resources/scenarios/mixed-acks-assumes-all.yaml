@@ -1,4 +1,4 @@
-name: mixed-acks-claims-all
+name: mixed-acks-assumes-all
 about: >
   Control: like mixed-acks, but checked as if all producers had acks=all. The lost records are then a lost-write.
 target: kafka:4.4.0

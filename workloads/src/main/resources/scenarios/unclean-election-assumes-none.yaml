@@ -1,4 +1,4 @@
-name: unclean-election-claims-none
+name: unclean-election-assumes-none
 about: >
   Control: like unclean-election, but checked as if unclean elections were forbidden. The lost records are then a
   lost-write.

@@ -1,4 +1,4 @@
-name: acks-1-leader-lost-claims-all
+name: acks-1-leader-lost-assumes-all
 about: >
   Control: like acks-1-leader-lost, but checked as if producers had acks=all. The lost records are then a lost-write.
 target: kafka:4.4.0
