@@ -269,6 +269,8 @@ class HistoryCommandsTest {
             assertEquals(ExitCode.USAGE, ended.exitCode);
             assertTrue(ended.err.contains("this is a scenario, not a history"), ended.err);
         }
+        Ended afterAWord = sunder("check", "scenario", file("scenario.yaml", "name: x\n"));
+        assertTrue(afterAWord.err.contains("sunder run --dry-run"), afterAWord.err);
     }
 
     @Test
