@@ -4,6 +4,7 @@ import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Parameters;
             "  sunder check client \"python3 adapter.py\"",
             "  sunder check client java:3.9.1",
             "",
-            "Exit codes: 0 no step failed (groups and transactions are optional), 1 a step failed."
+            "Exit codes: 1 if a step failed; else 2 if none passed or the check was stopped; else 0.",
+            "Groups and transactions are optional."
         })
 final class CheckClientCommand implements Callable<Integer> {
     @Parameters(
@@ -45,7 +47,7 @@ final class CheckClientCommand implements Callable<Integer> {
         try (Console console = StandardOutput.console().ticking();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
             ClientCheck check = new ClientCheck(store.directory.resolve("client-check"), shutdown.runs(), console);
-            return shutdown.exitWith(ExitCode.of(check.run(client, bootstrap)));
+            return shutdown.exitWith(ExitCode.of(Decision.of(check.run(client, bootstrap))));
         }
     }
 }

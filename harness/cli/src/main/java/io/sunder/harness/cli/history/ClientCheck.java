@@ -1,5 +1,6 @@
 package io.sunder.harness.cli.history;
 
+import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -9,12 +10,12 @@ import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.adapter.AdapterCheck;
 import io.sunder.workloads.adapter.AdapterCheck.StepResult;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,16 +44,16 @@ public final class ClientCheck {
      *
      * @param client the command that starts the adapter, or {@code java:VERSION}
      * @param bootstrap the address of an existing cluster, or empty to start one Kafka broker
-     * @return valid if all implemented steps passed, invalid if one failed, or unknown if the check was stopped
+     * @return an item for each implemented step that was reached; it is untested if the check was stopped during it
      * @throws RunException if the adapter cannot be started
      */
-    public Outcome run(String client, Optional<String> bootstrap) throws InterruptedException {
+    public List<Item> run(String client, Optional<String> bootstrap) throws InterruptedException {
         List<String> program = ClientChoice.command(client, console);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
         try (OrphanGuard guard = OrphanGuard.start();
                 AdapterCheck check = new AdapterCheck(
                         guard.guarded(program), logs, () -> bootstrap.orElseGet(this::broker), name, Clock.system())) {
-            return runSteps(check);
+            return runSteps(check.steps(), check::attempt);
         } catch (IllegalArgumentException e) {
             throw new RunException(String.valueOf(e.getMessage()), e);
         } finally {
@@ -60,14 +61,20 @@ public final class ClientCheck {
         }
     }
 
-    private Outcome runSteps(AdapterCheck check) throws InterruptedException {
+    /** Executes one step. */
+    interface StepAttempt {
+        StepResult of(AdapterCheck.CheckStep step) throws InterruptedException;
+    }
+
+    List<Item> runSteps(List<AdapterCheck.CheckStep> steps, StepAttempt attempt) throws InterruptedException {
         Set<String> ready = new LinkedHashSet<>();
-        Outcome outcome = Outcome.VALID;
-        for (AdapterCheck.CheckStep step : check.steps()) {
+        List<Item> items = new ArrayList<>();
+        for (AdapterCheck.CheckStep step : steps) {
             console.progressIfSlow("running " + step.claim());
-            StepResult result = check.attempt(step);
+            StepResult result = attempt.of(step);
             if (runs.isStopped()) {
-                return Outcome.UNKNOWN;
+                items.add(new Item.Untested("stopped before all steps were run"));
+                return items;
             }
             if (result.status() == StepResult.Status.NOT_IMPLEMENTED) {
                 console.print("skipped " + step.claim() + ": not implemented (" + result.detail() + ")");
@@ -78,14 +85,15 @@ public final class ClientCheck {
                 console.print("        " + result.detail());
                 console.print("        see its logs in " + logs + ", and docs/reference/client-protocol.md");
                 ready.remove(step.workload());
-                outcome = Outcome.INVALID;
+                items.add(new Item.Check(step.claim(), 1, 1));
                 break;
             }
             console.print("ok      " + step.claim());
             ready.add(step.workload());
+            items.add(new Item.Check(step.claim(), 1, 0));
         }
         console.print("ready for " + (ready.isEmpty() ? "no workload" : "the workloads: " + String.join(", ", ready)));
-        return outcome;
+        return items;
     }
 
     private String broker() {

@@ -5,7 +5,6 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.SunderException;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.List;
 
 /** Exit codes. As in Jepsen, they distinguish a violation by the target from a failure of the harness. */
@@ -31,14 +30,6 @@ public final class ExitCode {
             case FAILED -> INVALID;
             case PENDING, UNKNOWN -> UNKNOWN;
             case ERROR -> HARNESS;
-        };
-    }
-
-    public static int of(Outcome outcome) {
-        return switch (outcome) {
-            case VALID -> VALID;
-            case INVALID -> INVALID;
-            case UNKNOWN -> UNKNOWN;
         };
     }
 
