@@ -21,6 +21,7 @@ import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.Requirements;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
@@ -190,7 +191,9 @@ final class FailureScenario {
                 .flatMap(this::onStorage)
                 .map(spec -> afterFirstCommit(spec, written.limits().time()))
                 .toList();
-        Scenario scenario = base.withName(name)
+        // The assessment itself decides which failures may lose what the settings allow.
+        Scenario scenario = base.requiring(Requirements.CONTRACT)
+                .withName(name)
                 .withSeed(seed)
                 .withLimits(limits.withTime(written.limits().time()))
                 .withFaults(faults);

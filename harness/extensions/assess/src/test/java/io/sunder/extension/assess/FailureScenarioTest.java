@@ -10,6 +10,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,10 @@ class FailureScenarioTest {
                     .on(Runtimes.forExactReplay())
                     .settings(
                             ScenarioFile.parse("a", text), text, Path.of("store"), RunSettings.DEFAULT_READY_TIMEOUT)));
-            assertThat(texts).hasSize(applicable);
+            assertThat(texts)
+                    .hasSize(applicable)
+                    .allMatch(
+                            text -> ScenarioFile.parse("a", text).requirements().equals(Requirements.CONTRACT));
         }
     }
 

@@ -118,7 +118,7 @@ public final class ConfigurationFiles {
                 written.workload(),
                 written.limits(),
                 written.seed(),
-                Requirements.CONTRACT,
+                Requirements.DEFAULT,
                 List.of(),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
