@@ -64,7 +64,7 @@ class TrunkNightIT {
                 compare(trunk, "run", "scenario.yaml", "--seeds=1", "--property=sunder.defect=" + mutant.name());
 
         assertThat(outcome()).as(output).isEqualTo("failed");
-        assertThat(output).contains("FAILED  regression: premature-commit in orders;", "6 of 6 on your build");
+        assertThat(output).contains("shows a regression: premature-commit in orders", "6 of 6 on your build");
     }
 
     @Test
