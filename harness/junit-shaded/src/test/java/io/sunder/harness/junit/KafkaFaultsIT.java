@@ -16,9 +16,10 @@ class KafkaFaultsIT {
     @SunderTest(target = "target-broker", settings = "workload: {name: log, rate: 100}")
     void eachMethodHasAnEffect(Cluster cluster, Nemesis nemesis, Run run) {
         Partition partition = run.partition();
+        // The corruption comes first, because the other two can leave a follower without a record to corrupt.
         List<Supplier<ActiveFault>> faults = List.of(
-                () -> nemesis.loseUnflushed(partition.follower()),
                 () -> nemesis.corruptLog(partition.follower(), partition),
+                () -> nemesis.loseUnflushed(partition.follower()),
                 () -> nemesis.wipe(partition.follower()));
 
         TypedFaultsIT.assertEachHasAnEffect(faults, cluster, nemesis, run);

@@ -18,6 +18,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.history.Requirements;
 import io.sunder.testkit.mutant.Mutant;
 import io.sunder.testkit.oracle.SegmentJournal;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class ComparedEpisodes {
     }
 
     static Scenario generated(long seed) {
-        return ScenarioFile.parse("episode.yaml", LossyEpisode.scenario(seed));
+        return ScenarioFile.parse("episode.yaml", LossyEpisode.scenario(seed)).requiring(Requirements.CONTRACT);
     }
 
     static Scenario mutated(Mutant mutant) {
