@@ -9,6 +9,7 @@ import io.sunder.histories.verdict.GuaranteeText;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictJson;
+import io.sunder.histories.verdict.VerdictText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +75,7 @@ public record Explanation(
      */
     public String toText(boolean withMessages) {
         StringBuilder text = new StringBuilder();
-        line(text, verdict.outcome().name() + "  " + verdict.guarantees().headline());
+        line(text, VerdictText.label(verdict) + "  " + verdict.guarantees().headline());
         line(text.append('\n'), headline());
         for (TimelineEntry entry : story()) {
             line(text, String.format(Locale.ROOT, "%9.3f s  %s", entry.time() / 1e9, entry.text()));

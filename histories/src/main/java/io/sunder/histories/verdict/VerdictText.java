@@ -62,10 +62,16 @@ public final class VerdictText {
     /** Renders what happened, why, and the status of each guarantee. */
     public static String summary(Verdict verdict, boolean colours) {
         VerdictText rendering = new VerdictText(colours, 0);
-        rendering.appendEscaped(
-                rendering.paint(BOLD + ";" + colour(verdict), verdict.outcome().name()) + "  "
-                        + Printable.line(verdict.guarantees().headline()));
+        rendering.appendEscaped(rendering.paint(BOLD + ";" + colour(verdict), label(verdict)) + "  "
+                + Printable.line(verdict.guarantees().headline()));
         return rendering.text + overview(verdict);
+    }
+
+    /** Returns the first word of a verdict: its outcome, or {@code ALLOWED} if it is valid although records were lost. */
+    public static String label(Verdict verdict) {
+        boolean allowedLoss = verdict.outcome() == Verdict.Outcome.VALID
+                && verdict.guarantees().records().lost() > 0;
+        return allowedLoss ? "ALLOWED" : verdict.outcome().name();
     }
 
     /** Renders what follows the first line of the {@link #summary}: the causes, the guarantees and the settings. */

@@ -10,6 +10,7 @@ import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explanation;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
@@ -68,6 +69,19 @@ class OneStoryTest {
                 .containsSubsequence(
                         "(kill broker-2) is requested", "value 36896 at offset 660", "its process is gone");
         assertThat(text).contains("1 of the 518 lost records is missing from orders-0: offset 660");
+    }
+
+    @Test
+    void anAllowedLossHasOneFirstLine() {
+        Path history = Path.of("../../histories/examples/legal-loss-acks-1.jsonl");
+        Explanation explanation = Explainer.explain(
+                history, Requirements.CONTRACT, new Explainer.Query.OfAnomaly(Optional.empty(), Optional.empty()), 0);
+        String firstLine =
+                TerminalVerdict.of(explanation.verdict()).lines(10_000, false).get(0);
+
+        assertThat(firstLine).startsWith("ALLOWED  ");
+        assertThat(explanation.toText(false)).startsWith(firstLine);
+        assertThat(VerdictText.render(explanation.verdict(), false)).startsWith(firstLine);
     }
 
     /** Needs {@code sunder selftest save}. {@code -Dsunder.saved.runs='NAME NAME'} selects some of the runs. */
