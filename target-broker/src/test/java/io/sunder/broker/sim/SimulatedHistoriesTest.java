@@ -118,7 +118,10 @@ class SimulatedHistoriesTest {
         for (Checked checked : wrong.subList(0, Math.min(MAX_REPORTED, wrong.size()))) {
             report.append('\n').append(save(checked.seed()));
         }
-        assertEquals(0, wrong.size(), "histories that are invalid or crash a checker; run 'sunder check' on" + report);
+        assertEquals(
+                0,
+                wrong.size(),
+                "histories that are invalid or crash a checker; run 'sunder check --require contract' on" + report);
 
         Set<LegalAnomaly> missing = EnumSet.allOf(LegalAnomaly.class);
         all.forEach(checked -> missing.removeAll(checked.allowed()));

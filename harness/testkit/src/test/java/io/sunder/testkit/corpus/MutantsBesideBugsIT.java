@@ -92,7 +92,7 @@ class MutantsBesideBugsIT {
                 .filter(one -> one.toString().matches(System.getProperty("sunder.bugs", ".*")))
                 .flatMap(one -> Recognizers.bugs().stream()
                         .filter(known -> known.ticket().equalsIgnoreCase(one.toString()))
-                        .map(known -> new Bug(known, one.scenario())))
+                        .map(known -> new Bug(known, one.scenario().requiring(Requirements.CONTRACT))))
                 .toList();
     }
 

@@ -223,6 +223,7 @@ class ExactReplayIT {
                 name: seed-%1$d
                 seed: %1$d
                 target: %2$s
+                require: contract
                 racks: [a, b, c]
                 properties: {%3$s}
                 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]

@@ -3,6 +3,7 @@ about: >
   The background of a hunt (many partitions, shuffled leaders, slow fetches) with idempotent producers that use acks=all.
   On top of it, a broker is isolated, one is wiped, one is paused, and the ISRs fall below their minimum.
 target: target-broker
+require: contract
 topics: [{name: orders, partitions: 24, replication-factor: 3, config: {min.insync.replicas: 2}}]
 properties: {replica.lag.time.max.ms: 2000}
 workload:
