@@ -67,7 +67,7 @@ public final class VerdictText {
         return rendering.text + overview(verdict);
     }
 
-    /** Returns the first word of a verdict: its outcome, or {@code ALLOWED} if it is valid although records were lost. */
+    /** Returns the first word of a verdict: its outcome, or {@code ALLOWED} if it is valid despite lost records. */
     public static String label(Verdict verdict) {
         boolean allowedLoss = verdict.outcome() == Verdict.Outcome.VALID
                 && verdict.guarantees().records().lost() > 0;

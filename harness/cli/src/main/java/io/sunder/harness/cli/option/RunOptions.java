@@ -146,7 +146,7 @@ public final class RunOptions {
     }
 
     /**
-     * Returns one sentence for each required fault that the scenarios have lost while they were {@linkplain #parse parsed}.
+     * Returns one sentence for each required fault that was omitted from a {@linkplain #parse parsed} scenario.
      */
     public List<String> skipped() {
         return omitted.values().stream().flatMap(List::stream).toList();
