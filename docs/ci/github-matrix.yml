@@ -47,7 +47,9 @@ jobs:
           restore-keys: sunder-references/${{ matrix.shard }}/
       # Seeds derive from the workflow run number, because shards that start around midnight could see different dates.
       # Exit codes 1 and 2 are reported by the merge job, so that this job succeeds and saves its cache.
-      - run: sunder-source/sunder $WORK --budget 2h --baseline "$BASELINE" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
+      - run: |
+          # shellcheck disable=SC2086 # the command is split on purpose
+          sunder-source/sunder $WORK --budget 2h --baseline "$BASELINE" --shard "$SHARD/$SHARDS" --folder "shards/$SHARD" || [ $? -le 2 ]
       - uses: actions/upload-artifact@v6
         if: always()
         with:
