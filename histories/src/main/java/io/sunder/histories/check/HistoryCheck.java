@@ -91,8 +91,9 @@ public final class HistoryCheck {
      * @param maxExamples the maximum number of examples of each kind and class; all findings are counted
      */
     public static Verdict check(HistorySource source, int maxExamples) {
+        TraceFile trace = TraceFile.of(source).preloaded();
         HistoryIndex history = HistoryIndex.of(source);
-        return verdict(source, history, new Checkers(history, TraceFile.of(source), maxExamples, Optional.empty()));
+        return verdict(source, history, new Checkers(history, trace, maxExamples, Optional.empty()));
     }
 
     /**

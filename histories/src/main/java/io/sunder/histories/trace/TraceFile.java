@@ -38,14 +38,19 @@ public final class TraceFile {
     public record Fingerprint(Optional<String> history, String checksum, boolean complete) {}
 
     private final Optional<Path> path;
+    private final CompletableFuture<Optional<LoadedTrace>> loaded;
     private Supplier<Optional<String>> verification;
     private final List<SharedRead> waiting = new ArrayList<>();
 
     private TraceFile(Optional<Path> path) {
-        this(path, Optional::empty);
+        this(path, CompletableFuture.completedFuture(Optional.empty()), Optional::empty);
     }
 
-    private TraceFile(Optional<Path> path, Supplier<Optional<String>> verification) {
+    private TraceFile(
+            Optional<Path> path,
+            CompletableFuture<Optional<LoadedTrace>> loaded,
+            Supplier<Optional<String>> verification) {
+        this.loaded = loaded;
         this.path = path;
         this.verification = verification;
     }
@@ -82,7 +87,13 @@ public final class TraceFile {
 
     /** Returns this trace with a verification, which runs once, on first use, and returns its {@link #problem}. */
     public TraceFile verifiedBy(Supplier<Optional<String>> problem) {
-        return new TraceFile(path, problem);
+        return new TraceFile(path, loaded, problem);
+    }
+
+    /** Returns this trace, and starts to parse it in the background. It is kept in memory unless it is large. */
+    public TraceFile preloaded() {
+        return path.map(file -> new TraceFile(path, LoadedTrace.start(file), verification))
+                .orElse(this);
     }
 
     /** Returns why the file is no evidence, such as {@code is damaged: ...}. The trace then reads as absent. */
@@ -94,7 +105,9 @@ public final class TraceFile {
 
     /** Returns the fingerprint of the file, if there is one. This decompresses it, but does not parse its entries. */
     public Optional<Fingerprint> fingerprint() {
-        return path.map(file -> new TraceReader(file, Optional.empty()).fingerprint());
+        return loaded.join()
+                .map(LoadedTrace::fingerprint)
+                .or(() -> path.map(file -> new TraceReader(file, Optional.empty()).fingerprint()));
     }
 
     /** Returns the file, if there is one. It may contain only the reason why nothing was recorded. */
@@ -147,8 +160,13 @@ public final class TraceFile {
         if (problem().isPresent()) {
             return TraceSummary.absent("the file " + problem().orElseThrow());
         }
+        Optional<LoadedTrace> inMemory = loaded.join();
+        if (inMemory.isPresent()) {
+            inMemory.get().entries().forEach(consumer);
+            return inMemory.get().summary();
+        }
         TraceReader reader = new TraceReader(path.get(), Optional.of(consumer));
-        return reader.read().orElseGet(reader::interrupted);
+        return reader.read().orElseGet(reader::summary);
     }
 
     /** One consumer's part in a read. Its failure ends only that part. */
@@ -186,7 +204,7 @@ public final class TraceFile {
         TraceReader reader = new TraceReader(path.orElseThrow(), Optional.of(entry -> {}));
         try {
             if (reader.read(Optional.of(out)).isEmpty()) {
-                out.write(StrictJson.MAPPER.writeValueAsString(new TraceJson.Trailer(reader.interrupted())) + "\n");
+                out.write(StrictJson.MAPPER.writeValueAsString(new TraceJson.Trailer(reader.summary())) + "\n");
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();

@@ -66,6 +66,31 @@ class TraceFileTest {
     }
 
     @Test
+    void aPreloadedTraceIsReadFromMemoryWithTheSameResult() throws IOException {
+        Path file = directory.resolve(TraceFile.NAME);
+        sample().write(file);
+        TraceFile streamed = TraceFile.at(file);
+        TraceFile preloaded = streamed.preloaded();
+        TraceSummary summary = streamed.summary();
+        assertThat(preloaded.fingerprint()).isEqualTo(streamed.fingerprint());
+        Files.delete(file);
+
+        List<TraceEntry> entries = new ArrayList<>();
+        assertThat(preloaded.read(entries::add)).isEqualTo(summary);
+        assertThat(entries).isEqualTo(sample().entries());
+    }
+
+    @Test
+    void aPreloadedTraceThatIsMalformedStillFails() throws IOException {
+        Path file = directory.resolve("trace.jsonl");
+        sample().write(file);
+        Files.writeString(file, Files.readString(file).replace("produce-response", "no-such-message"));
+
+        assertThatThrownBy(() -> TraceFile.at(file).preloaded().read(entry -> {}))
+                .isInstanceOf(HistoryException.class);
+    }
+
+    @Test
     void aTornTraceIsAPrefix() throws IOException {
         Path file = directory.resolve("trace.jsonl");
         sample().write(file);
