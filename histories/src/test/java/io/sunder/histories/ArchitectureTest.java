@@ -93,7 +93,7 @@ class ArchitectureTest {
                 .whereLayer("rule")
                 .mayOnlyAccessLayers("index", "timeline")
                 .whereLayer("finding")
-                .mayOnlyAccessLayers("progress", "index", "timeline")
+                .mayOnlyAccessLayers("rule", "progress", "index", "timeline")
                 .whereLayer("index")
                 .mayOnlyAccessLayers("progress", "timeline")
                 .whereLayer("progress")

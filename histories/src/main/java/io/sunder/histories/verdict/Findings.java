@@ -186,21 +186,6 @@ public record Findings(
         return examples.stream().map(example -> new Finding(kind, anomalyClass, role, example));
     }
 
-    /** Returns the same anomalies, which the contract allows, as violations of the requirements. */
-    public Findings asOnlyRequired(AnomalyKind newKind) {
-        return new Findings(
-                newKind,
-                AnomalyClass.VIOLATION,
-                role,
-                count,
-                byPartition,
-                context,
-                contextSampleSize,
-                examples,
-                extents,
-                byPartition);
-    }
-
     /** Returns a copy with at most {@code maxExamples} examples. */
     public Findings limited(int maxExamples) {
         List<AnomalyExample> first = examples.subList(0, Math.min(maxExamples, examples.size()));

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
@@ -17,13 +18,13 @@ import io.sunder.histories.verdict.AnomalyKind;
  * committed offset is beyond a record that no member had received, and no recorded commit accounts for that.
  */
 final class CoordinatorState {
-    private final PartitionFindings found;
+    private final Report report;
     private final PartitionCheck partition;
     private final GroupProgress progress;
 
-    CoordinatorState(PartitionFindings found, GroupProgress progress) {
-        this.found = found;
-        this.partition = found.partition();
+    CoordinatorState(PartitionCheck partition, Report report, GroupProgress progress) {
+        this.report = report;
+        this.partition = partition;
         this.progress = progress;
     }
 
@@ -48,10 +49,8 @@ final class CoordinatorState {
                         : partition
                                 .positions()
                                 .ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
-        found.addAnomaly(
-                AnomalyKind.LOST_COMMIT,
-                ruling,
-                () -> found.evidence(fetch.offset(), Records.NONE, text, commitEvent, fetch.event()));
+        report.add(partition.anomaly(
+                AnomalyKind.LOST_COMMIT, ruling, fetch.offset(), Records.NONE, () -> text, commitEvent, fetch.event()));
     }
 
     private void fetchedBeyondRecord(HighFetch fetch) {
@@ -61,14 +60,18 @@ final class CoordinatorState {
                     int row = strictest.row();
                     long offset = partition.records().offset(row);
                     if (strictest.ruling().isForbidden()) {
-                        found.reportedRecords().addSkipped(progress, fetch.from(), fetch.offset());
+                        partition.newlyReported().addSkipped(progress, fetch.from(), fetch.offset());
                     }
                     String text = returned(fetch.offset(), fetch.event()) + ", although no member had received value "
                             + partition.value(row) + " at offset " + offset;
-                    found.addAnomaly(
+                    report.add(partition.anomaly(
                             AnomalyKind.GROUP_SKIP,
                             strictest.ruling(),
-                            () -> found.evidence(offset, row, text, partition.seenEvent(row), fetch.event()));
+                            offset,
+                            row,
+                            () -> text,
+                            partition.seenEvent(row),
+                            fetch.event()));
                 });
     }
 
@@ -76,7 +79,7 @@ final class CoordinatorState {
         long offset = partition.records().offset(row);
         return partition.isDeliverable(row)
                 && (offset >= fetch.receivedEnd() || !progress.received().has(offset))
-                && !found.reportedRecords().skipped(progress, offset)
+                && !partition.newlyReported().skipped(progress, offset)
                 && !Processing.skipped(partition.transactions(), progress, offset);
     }
 
@@ -101,18 +104,17 @@ final class CoordinatorState {
     }
 
     private void redeliveredAfterAck(RedeliveryAfterAck record) {
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.LOST_COMMIT,
                 partition.rules().shares().redelivery(record),
-                () -> found.evidence(
-                        record.offset(),
-                        partition.records().at(record.offset()),
-                        partition.clients().consumer(record.process()) + " of the share group received offset "
-                                + record.offset()
-                                + " of " + partition.name() + " (" + partition.at(record.event())
-                                + "), although a member had acknowledged it ("
-                                + partition.at(record.acknowledged()) + ")",
-                        record.acknowledged(),
-                        record.event()));
+                record.offset(),
+                partition.records().at(record.offset()),
+                () -> partition.clients().consumer(record.process()) + " of the share group received offset "
+                        + record.offset()
+                        + " of " + partition.name() + " (" + partition.at(record.event())
+                        + "), although a member had acknowledged it ("
+                        + partition.at(record.acknowledged()) + ")",
+                record.acknowledged(),
+                record.event()));
     }
 }

@@ -1,6 +1,5 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +44,7 @@ public final class Durability {
     private final PartitionCheck partition;
     private final Records records;
     private final ReportedRecords reported;
-    private final PartitionFindings found;
+    private final Report report;
 
     /** The rows whose offsets the final reader passed without receiving a record. */
     private final BitSet skipped = new BitSet(0);
@@ -61,7 +59,7 @@ public final class Durability {
         this.partition = partition;
         this.records = partition.records();
         this.reported = partition.reportedRecords();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
         Gaps gaps = partition.index().gaps();
         partition
                 .finalRead()
@@ -82,7 +80,7 @@ public final class Durability {
     private void decide(PossibleLoss loss) {
         int row = records.isCopy(loss.row()) ? records.original(loss.row()) : loss.row();
         boolean lost = !records.failed(row) && fateOfRecord(row) == Fate.LOST;
-        found.add(loss, lost);
+        report.add(loss.anomaly().unprovenIf(!lost));
         if (lost) {
             excused.merge(row, loss.ruling(), (first, later) -> first.or(() -> later));
         }
@@ -263,19 +261,21 @@ public final class Durability {
                 .orElse(partition.history().summary().events() - 1);
         String detail = ", but it is no longer in the log";
         boolean violation = records.occurrences(row).intStream().anyMatch(partition::hasViolation);
-        Supplier<AnomalyEvidence> evidence = () -> LostWrites.evidence(found, row, detail, detectedEvent);
+
         Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
         Ruling counted = violation ? ruling : excused.getOrDefault(row, ruling);
         if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
             ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
             counted = ruling;
             boolean explained = records.occurrences(row).intStream().anyMatch(this::isAbsentByViolation);
-            found.add(new PossibleLoss(LostWrites.kind(ruling), row, ruling, explained, evidence), true);
+            report.add(LostWrites.evidence(LostWrites.kind(ruling), ruling, partition, row, detail, detectedEvent)
+                    .consequenceIf(explained));
         } else if (!violation && !excused.containsKey(row)) {
             // The record was reported as deleted, but a truncation had removed it earlier.
             Ruling truncated =
                     partition.losses().ofVisibleRecord(row, detectedEvent).or(() -> PERMITTED_LOSS);
-            found.add(new PossibleLoss(AnomalyKind.LEGAL_LOSS, row, truncated, true, evidence), true);
+            report.add(LostWrites.evidence(AnomalyKind.LEGAL_LOSS, truncated, partition, row, detail, detectedEvent)
+                    .consequenceIf(true));
         }
         if (records.inTransaction(row)) {
             partition.scope().lost().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));

@@ -1,11 +1,12 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.EndOffsetBounds;
+import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -20,7 +21,7 @@ import java.util.Map;
 public final class EndOffsetOrder {
     private final PartitionCheck partition;
     private final Records records;
-    private final PartitionFindings found;
+    private final Report report;
 
     /** The ruling on the regression, if any, by the event of its response. */
     private final Map<Long, Ruling> regressions = new HashMap<>();
@@ -28,7 +29,7 @@ public final class EndOffsetOrder {
     private EndOffsetOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -59,48 +60,48 @@ public final class EndOffsetOrder {
         EndOffsets.Response response = regression.response();
         Ruling ruling = partition.rules().endOffsets().regression(regression);
         regressions.put(response.event(), ruling);
-        found.add(
-                AnomalyKind.END_OFFSET_REGRESSION,
-                ruling,
-                isConsequence(ruling, response.endOffset(), previous.endOffset()),
-                () -> found.evidence(
-                                response.endOffset(),
-                                Records.NONE,
-                                partition.clients().consumer(response.process()) + " received end offset "
-                                        + previous.endOffset()
-                                        + " of "
-                                        + partition.name() + " (" + partition.at(previous.event())
-                                        + ") and later the smaller end offset " + response.endOffset() + " ("
-                                        + partition.at(response.event()) + ")",
-                                previous.event(),
-                                response.event())
-                        .upTo(previous.endOffset() - 1));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.END_OFFSET_REGRESSION,
+                        ruling,
+                        response.endOffset(),
+                        Records.NONE,
+                        () -> partition.clients().consumer(response.process()) + " received end offset "
+                                + previous.endOffset()
+                                + " of "
+                                + partition.name() + " (" + partition.at(previous.event())
+                                + ") and later the smaller end offset " + response.endOffset() + " ("
+                                + partition.at(response.event()) + ")",
+                        previous.event(),
+                        response.event())
+                .upTo(previous.endOffset() - 1)
+                .consequenceIf(isConsequence(ruling, response.endOffset(), previous.endOffset())));
     }
 
     private void stale(EndOffsets.Response response, EndOffsetBounds.Shortfall shortfall) {
         Ruling regression = regressions.get(response.event());
         boolean reported = regression != null && !shortfall.ruling().isStricterThan(regression);
-        found.add(
-                AnomalyKind.STALE_END_OFFSET,
-                shortfall.ruling(),
-                reported
+        report.add(evidence(AnomalyKind.STALE_END_OFFSET, shortfall.ruling(), response, shortfall.commitment())
+                .consequenceIf(reported
                         || isConsequence(
                                 shortfall.ruling(),
                                 response.endOffset(),
-                                shortfall.commitment().endOffset()),
-                () -> evidence(response, shortfall.commitment()));
+                                shortfall.commitment().endOffset())));
     }
 
-    private AnomalyEvidence evidence(EndOffsets.Response response, Commitment commitment) {
+    private Anomaly evidence(AnomalyKind kind, Judgement ruling, EndOffsets.Response response, Commitment commitment) {
         int row = committedRow(partition, commitment, response.endOffset());
         String text = partition.clients().consumer(response.process()) + " received end offset " + response.endOffset()
                 + " of "
                 + partition.name() + " (" + partition.at(response.event()) + "; the end offset is exclusive), although "
                 + describe(partition, commitment, row) + " before the request";
-        return found.evidence(
+        return partition
+                .anomaly(
+                        kind,
+                        ruling,
                         row == Records.NONE ? response.endOffset() : records.offset(row),
                         row,
-                        text,
+                        () -> text,
                         commitment.event(),
                         response.requestEvent(),
                         response.event())

@@ -17,7 +17,6 @@ public final class EpochOrder {
     private EpochOrder() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         long deletionEvent = partition.history().faults().topicDeletionEvent(partition.name());
         Map<Long, EpochStart> previous = new HashMap<>();
         for (EpochStart start : partition.index().epochStarts()) {
@@ -26,13 +25,12 @@ public final class EpochOrder {
                     && before.epoch() > start.epoch()
                     && before.offset() < start.offset()
                     && start.event() < deletionEvent) {
-                regression(found, before, start);
+                regression(partition, report, before, start);
             }
         }
     }
 
-    private static void regression(PartitionFindings found, EpochStart before, EpochStart start) {
-        PartitionCheck partition = found.partition();
+    private static void regression(PartitionCheck partition, Report report, EpochStart before, EpochStart start) {
         Losses losses = partition.losses();
         Ruling ruling = before.event() == start.event()
                 ? Ruling.FORBIDDEN
@@ -40,11 +38,16 @@ public final class EpochOrder {
         if (!ruling.isPermitted()) {
             String text = partition.clients().consumer(start.process()) + " read " + describe(partition, before)
                     + " and then " + describe(partition, start);
-            found.add(
-                    AnomalyKind.EPOCH_REGRESSION,
-                    ruling,
-                    !partition.index().replicas().epochDrops().isEmpty(),
-                    () -> found.evidence(start.offset(), Records.NONE, text, before.event(), start.event()));
+            report.add(partition
+                    .anomaly(
+                            AnomalyKind.EPOCH_REGRESSION,
+                            ruling,
+                            start.offset(),
+                            Records.NONE,
+                            () -> text,
+                            before.event(),
+                            start.event())
+                    .consequenceIf(!partition.index().replicas().epochDrops().isEmpty()));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
 import io.sunder.histories.check.index.GroupProgress;
@@ -8,6 +8,8 @@ import io.sunder.histories.check.index.GroupProgress.CommitAhead;
 import io.sunder.histories.check.index.GroupProgress.Move;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
@@ -33,23 +35,22 @@ public final class GroupOrder {
      */
     private final LongOpenHashSet lostCommitEvents = new LongOpenHashSet();
 
-    private final PartitionFindings found;
+    private final Report report;
 
-    private GroupOrder(PartitionFindings found, GroupProgress progress) {
-        this.found = found;
-        this.partition = found.partition();
+    private GroupOrder(PartitionCheck partition, Report report, GroupProgress progress) {
+        this.report = report;
+        this.partition = partition;
         this.records = partition.records();
         this.progress = progress;
         this.rewinds = new GroupRewinds(partition, progress);
     }
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (GroupProgress progress : partition.index().groups()) {
-            GroupOrder order = new GroupOrder(found, progress);
+            GroupOrder order = new GroupOrder(partition, report, progress);
             progress.moves().forEach(order::moved);
             progress.commitsAhead().forEach(order::ahead);
-            new CoordinatorState(found, progress).check();
+            new CoordinatorState(partition, report, progress).check();
             if (partition.overlapsChanges(progress.firstPositionEvent(), progress.lastPollEvent())) {
                 report.compared(Guarantee.MONOTONIC_READS, progress.continuedPolls(), "read");
             }
@@ -122,13 +123,19 @@ public final class GroupOrder {
         String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to() + " ("
                 + partition.at(move.event()) + "), although the group had committed " + commit.acknowledged() + " ("
                 + partition.at(commit.event()) + ")";
-        found.add(
-                AnomalyKind.LOST_COMMIT,
-                commitLoss(commit, move),
-                Processing.processedTwiceFrom(partition.transactions(), progress, move),
-                () -> found.evidence(move.to(), row, text, commit.event(), move.event()));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.LOST_COMMIT,
+                        commitLoss(commit, move),
+                        move.to(),
+                        row,
+                        () -> text,
+                        commit.event(),
+                        move.event())
+                .consequenceIf(Processing.processedTwiceFrom(partition.transactions(), progress, move)));
         if (!rebalanced) {
-            found.addConsequence(AnomalyKind.NONMONOTONIC_POLL, commitLoss(commit, move), () -> backwards(move, row));
+            report.add(backwards(AnomalyKind.NONMONOTONIC_POLL, commitLoss(commit, move), move, row)
+                    .consequenceIf(true));
         }
     }
 
@@ -168,21 +175,19 @@ public final class GroupOrder {
     }
 
     private void wentBack(Move move, int row, boolean consequence) {
-        found.add(
-                AnomalyKind.NONMONOTONIC_POLL,
-                rewinds.of(move.from(), move.fromEvent(), move),
-                consequence,
-                () -> backwards(move, row));
+        report.add(backwards(AnomalyKind.NONMONOTONIC_POLL, rewinds.of(move.from(), move.fromEvent(), move), move, row)
+                .consequenceIf(consequence));
     }
 
     private void redelivered(Move move, int row) {
-        found.note(
+        report.add(backwards(
                 AnomalyKind.REDELIVERY,
-                Optional.of("assignment=subscribe: a rebalance may move a position"),
-                () -> backwards(move, row));
+                new Note(Optional.of("assignment=subscribe: a rebalance may move a position")),
+                move,
+                row));
     }
 
-    private AnomalyEvidence backwards(Move move, int row) {
+    private Anomaly backwards(AnomalyKind kind, Judgement ruling, Move move, int row) {
         String read = " (" + partition.at(move.event()) + ")";
         String text = describeMember(move);
         if (!move.hasPreviousPosition()) {
@@ -196,7 +201,7 @@ public final class GroupOrder {
                     + ")";
         }
         String explanation = text;
-        return found.evidence(move.to(), row, explanation, move.fromEvent(), move.event());
+        return partition.anomaly(kind, ruling, move.to(), row, () -> explanation, move.fromEvent(), move.event());
     }
 
     /** Checks the offsets that the group skipped, from {@code from} to the end of the move. */
@@ -250,22 +255,25 @@ public final class GroupOrder {
                         from,
                         move.to(),
                         row -> isSkippable(row, false)
-                                && !found.reportedRecords().skipped(progress, records.offset(row)),
+                                && !partition.newlyReported().skipped(progress, records.offset(row)),
                         rule)
                 .ifPresent(skipped -> {
                     int row = skipped.row();
                     if (skipped.ruling().isForbidden()) {
-                        found.reportedRecords().addSkipped(progress, from, move.to());
+                        partition.newlyReported().addSkipped(progress, from, move.to());
                     }
                     String text = describeMember(move) + " started " + partition.name() + " at offset " + move.to()
                             + " (" + partition.at(move.event())
                             + "), which the group had not committed, and skipped value " + partition.value(row)
                             + " at offset " + records.offset(row) + ", which no member received";
-                    found.addAnomaly(
+                    report.add(partition.anomaly(
                             AnomalyKind.GROUP_SKIP,
                             skipped.ruling(),
-                            () -> found.evidence(
-                                    records.offset(row), row, text, partition.existedEvent(row), move.event()));
+                            records.offset(row),
+                            row,
+                            () -> text,
+                            partition.existedEvent(row),
+                            move.event()));
                 });
     }
 
@@ -301,24 +309,24 @@ public final class GroupOrder {
         }
         int row = strictest.get().row();
         if (!received && strictest.get().ruling().isForbidden()) {
-            found.reportedRecords().addSkipped(progress, from, move.to());
+            partition.newlyReported().addSkipped(progress, from, move.to());
         }
         String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " ("
                 + partition.at(move.event()) + "), although "
                 + (from == move.from() ? "its position was " : "the group had committed ") + from + " ("
                 + partition.at(positionEvent)
                 + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail;
-        found.addAnomaly(
-                kind,
-                strictest.get().ruling(),
-                () -> found.evidence(
-                                records.offset(row),
-                                row,
-                                text,
-                                positionEvent,
-                                partition.existedEvent(row),
-                                move.event())
-                        .withContext(positionEvent, move.event()));
+        report.add(partition
+                .anomaly(
+                        kind,
+                        strictest.get().ruling(),
+                        records.offset(row),
+                        row,
+                        () -> text,
+                        positionEvent,
+                        partition.existedEvent(row),
+                        move.event())
+                .withContext(positionEvent, move.event()));
     }
 
     /** With auto-commit, another member may have passed the offsets, and committed the position beyond them. */
@@ -352,20 +360,19 @@ public final class GroupOrder {
     private void ahead(CommitAhead ahead) {
         int row = first(ahead.from(), ahead.committed(), false);
         if (row != Records.NONE) {
-            found.note(
+            report.add(partition.anomaly(
                     AnomalyKind.COMMIT_AHEAD,
-                    Optional.of("a client may commit any offset, and its group resumes there"),
-                    () -> found.evidence(
-                            records.offset(row),
-                            row,
-                            partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed()
-                                    + " of "
-                                    + partition.name() + " (" + partition.at(ahead.event())
-                                    + "), although it had received no records from offset "
-                                    + ahead.from() + " on; value " + partition.value(row) + " at offset "
-                                    + records.offset(row) + " was not delivered to any member of "
-                                    + progress.group().describe(),
-                            ahead.event()));
+                    new Note(Optional.of("a client may commit any offset, and its group resumes there")),
+                    records.offset(row),
+                    row,
+                    () -> partition.clients().consumer(ahead.process()) + " committed offset " + ahead.committed()
+                            + " of "
+                            + partition.name() + " (" + partition.at(ahead.event())
+                            + "), although it had received no records from offset "
+                            + ahead.from() + " on; value " + partition.value(row) + " at offset "
+                            + records.offset(row) + " was not delivered to any member of "
+                            + progress.group().describe(),
+                    ahead.event()));
         }
     }
 

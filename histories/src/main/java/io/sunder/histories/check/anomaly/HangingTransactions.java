@@ -38,12 +38,15 @@ public final class HangingTransactions {
 
     public static void check(PartitionCheck partition, Report report) {
         HangingTransactions checker = new HangingTransactions(partition);
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (Hanging open : checker.find()) {
-            found.addAnomaly(
+            report.add(partition.anomaly(
                     AnomalyKind.HANGING_TRANSACTION,
                     checker.lossOfMarker(open.offset, open.lastEvent),
-                    () -> found.evidence(open.offset, open.row, open.text, open.firstEvent, open.lastEvent));
+                    open.offset,
+                    open.row,
+                    () -> open.text,
+                    open.firstEvent,
+                    open.lastEvent));
         }
     }
 

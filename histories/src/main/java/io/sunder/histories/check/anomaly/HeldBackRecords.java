@@ -1,13 +1,15 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Isolation;
-import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +19,17 @@ import org.jspecify.annotations.Nullable;
  * accounts for those records, and they are not reported again.
  */
 final class HeldBackRecords {
-    private final PartitionFindings found;
+    private final PartitionCheck partition;
+    private final Report report;
     private @Nullable List<Ruling> hanging;
 
-    HeldBackRecords(PartitionFindings found) {
-        this.found = found;
+    HeldBackRecords(PartitionCheck partition, Report report) {
+        this.partition = partition;
+        this.report = report;
     }
 
     /** Reports a record, with the reason why the final read may have ended before it. */
-    void report(PartitionFinalRead read, Optional<String> reason, Supplier<AnomalyEvidence> evidence) {
-        PartitionCheck partition = found.partition();
+    void report(PartitionFinalRead read, Optional<String> reason, Function<Judgement, Anomaly> unseen) {
         if (hanging == null) {
             hanging = partition.contract().isolation() == Isolation.READ_COMMITTED
                     ? HangingTransactions.hiding(partition, read.targetOffset())
@@ -34,9 +37,9 @@ final class HeldBackRecords {
         }
         Ruling ruling = Ruling.anyOf(hanging.stream());
         if (ruling.isPermitted()) {
-            found.addAnomaly(AnomalyKind.UNSEEN, ruling, evidence);
+            report.add(unseen.apply(ruling));
         } else if (hanging.isEmpty() || !ruling.isForbidden()) {
-            found.note(AnomalyKind.UNSEEN, reason, evidence);
+            report.add(unseen.apply(new Note(reason)));
         }
     }
 }

@@ -15,7 +15,6 @@ public final class IncompleteFlushes {
     private IncompleteFlushes() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         Records records = partition.records();
         for (Overtaken send : partition.history().flushes().overtaken(partition.number())) {
             int row = send.row();
@@ -24,17 +23,16 @@ public final class IncompleteFlushes {
                     + partition.at(flush.completed())
                     + "), although its earlier send of value " + partition.value(row) + " to " + partition.name() + " ("
                     + partition.at(records.invoked(row)) + ") had not completed";
-            found.addAnomaly(
+            report.add(partition.anomaly(
                     AnomalyKind.INCOMPLETE_FLUSH,
                     Ruling.FORBIDDEN,
-                    () -> found.evidence(
-                            records.offset(row),
-                            row,
-                            text,
-                            records.invoked(row),
-                            flush.invoked(),
-                            flush.completed(),
-                            records.completed(row)));
+                    records.offset(row),
+                    row,
+                    () -> text,
+                    records.invoked(row),
+                    flush.invoked(),
+                    flush.completed(),
+                    records.completed(row)));
         }
     }
 }

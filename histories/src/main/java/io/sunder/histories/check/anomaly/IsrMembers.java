@@ -25,7 +25,6 @@ public final class IsrMembers {
     private IsrMembers() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         PartitionTimeline timeline = partition.timeline();
         if (timeline.phases().isEmpty() || !timeline.isCurrent()) {
             return;
@@ -42,15 +41,14 @@ public final class IsrMembers {
                         .filter(commitment ->
                                 isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
                         .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
-                        .ifPresent(commitment -> report(found, log, commitment)));
+                        .ifPresent(commitment -> report(partition, report, log, commitment)));
         partition.index().replicas().logs().stream()
                 .filter(log -> log.batches().isEmpty()) // a dump may omit the first segments
-                .forEach(log -> checkLogStart(found, log.replica()));
+                .forEach(log -> checkLogStart(partition, report, log.replica()));
     }
 
     /** Judges each record at the first read that shows the replica in the ISR without it. */
-    private static void checkLogStart(PartitionFindings found, int replica) {
-        PartitionCheck partition = found.partition();
+    private static void checkLogStart(PartitionCheck partition, Report report, int replica) {
         List<ReplicaOffsets> reads = partition.index().replicas().readsAfter(replica, EventIndex.NONE);
         long checkedOffset = 0;
         for (int i = 0; i < reads.size(); i++) {
@@ -63,7 +61,7 @@ public final class IsrMembers {
                         .records()
                         .firstBetween(checkedOffset, logStart, lacked -> partition.mustRetain(lacked, replica, read));
                 if (row != Records.NONE) {
-                    reportLogStart(found, replica, logStart, row, read.event());
+                    reportLogStart(partition, report, replica, logStart, row, read.event());
                     return;
                 }
                 // A record that took its offset after this read is judged at a later one.
@@ -82,19 +80,24 @@ public final class IsrMembers {
         }
     }
 
-    private static void reportLogStart(PartitionFindings found, int replica, long logStart, int row, long readEvent) {
-        PartitionCheck partition = found.partition();
+    private static void reportLogStart(
+            PartitionCheck partition, Report report, int replica, long logStart, int row, long readEvent) {
         long offset = partition.records().offset(row);
         long committedEvent = partition.evidence().committedEvent(row);
         String text = "replica " + replica + " of " + partition.name() + " was in the ISR with log start offset "
                 + logStart + " (" + partition.at(readEvent) + "), although nothing entitled it to remove value "
                 + partition.value(row) + ", which was committed at offset " + offset + " ("
                 + partition.at(committedEvent) + ")";
-        found.addAnomaly(
-                AnomalyKind.INCOMPLETE_ISR_MEMBER,
-                Ruling.FORBIDDEN,
-                () -> found.evidence(offset, row, text, committedEvent, readEvent)
-                        .upTo(logStart - 1));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.INCOMPLETE_ISR_MEMBER,
+                        Ruling.FORBIDDEN,
+                        offset,
+                        row,
+                        () -> text,
+                        committedEvent,
+                        readEvent)
+                .upTo(logStart - 1));
     }
 
     /**
@@ -122,19 +125,17 @@ public final class IsrMembers {
                 .anyMatch(row -> partition.reportedRecords().lost(row) && partition.hasViolation(row));
     }
 
-    private static void report(PartitionFindings found, LogEnd log, Commitment commitment) {
-        PartitionCheck partition = found.partition();
+    private static void report(PartitionCheck partition, Report report, LogEnd log, Commitment commitment) {
         int row = EndOffsetOrder.committedRow(partition, commitment, log.endOffset());
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.INCOMPLETE_ISR_MEMBER,
                 Ruling.FORBIDDEN,
-                () -> found.evidence(
-                        log.endOffset(),
-                        Records.NONE,
-                        "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset "
-                                + log.endOffset() + " (" + partition.at(log.event()) + "), although "
-                                + EndOffsetOrder.describe(partition, commitment, row),
-                        commitment.event(),
-                        log.event()));
+                log.endOffset(),
+                Records.NONE,
+                () -> "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset "
+                        + log.endOffset() + " (" + partition.at(log.event()) + "), although "
+                        + EndOffsetOrder.describe(partition, commitment, row),
+                commitment.event(),
+                log.event()));
     }
 }

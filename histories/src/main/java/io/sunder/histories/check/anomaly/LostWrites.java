@@ -1,6 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -8,6 +8,8 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
@@ -33,7 +35,7 @@ public final class LostWrites {
     private final PartitionCheck partition;
     private final Records records;
     private final Gaps gaps;
-    private final PartitionFindings found;
+    private final Report report;
     private final HeldBackRecords heldBack;
     private final boolean ofDuplicates;
 
@@ -46,8 +48,8 @@ public final class LostWrites {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition, report);
-        this.heldBack = new HeldBackRecords(found);
+        this.report = report;
+        this.heldBack = new HeldBackRecords(partition, report);
         this.ofDuplicates = ofDuplicates;
     }
 
@@ -163,16 +165,20 @@ public final class LostWrites {
         } else if (end.isPresent()) {
             missing(row, end.get());
         } else if (partition.history().wasDeletedOnRequest(partition.number())) {
-            found.addAnomaly(
+            report.add(evidence(
                     AnomalyKind.LEGAL_LOSS,
                     Ruling.permitted("recreate-topic: the topic was deleted on request")
                             .asNormal(),
-                    () -> evidence(row, ", but no consumer read it before its topic was deleted", Records.NONE));
+                    row,
+                    ", but no consumer read it before its topic was deleted",
+                    Records.NONE));
         } else if (!ofDuplicates) {
-            found.note(
+            report.add(evidence(
                     AnomalyKind.UNSEEN,
-                    Optional.empty(),
-                    () -> evidence(row, ", but no consumer read it or read past it", Records.NONE));
+                    new Note(Optional.empty()),
+                    row,
+                    ", but no consumer read it or read past it",
+                    Records.NONE));
         }
     }
 
@@ -227,7 +233,9 @@ public final class LostWrites {
             heldBack.report(
                     read,
                     pending.clause(),
-                    () -> evidence(
+                    ruling -> evidence(
+                            AnomalyKind.UNSEEN,
+                            ruling,
                             row,
                             ", and the final read ended before it at " + read.targetOffset(),
                             read.responseEvent()));
@@ -275,7 +283,7 @@ public final class LostWrites {
     }
 
     private void report(int row, Ruling deletion, Ruling ruling, long detectedEvent, String detail) {
-        found.markMissing(row, deletion, ruling);
+        partition.markMissing(row, deletion, ruling);
         if (ofDuplicates && ruling.isPermitted()) {
             return;
         }
@@ -284,7 +292,10 @@ public final class LostWrites {
         if (torn) {
             partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
-        found.addLoss(kind(ruling), row, ruling, misrouted || torn, () -> evidence(row, detail, detectedEvent));
+        partition.addLoss(
+                row,
+                evidence(kind(ruling), ruling, row, detail, detectedEvent).consequenceIf(misrouted || torn),
+                report);
     }
 
     public static AnomalyKind kind(Ruling ruling) {
@@ -308,19 +319,28 @@ public final class LostWrites {
         return false;
     }
 
-    private AnomalyEvidence evidence(int row, String detail, long detectedEvent) {
-        return evidence(found, row, detail, detectedEvent);
+    private Anomaly evidence(AnomalyKind kind, Judgement ruling, int row, String detail, long detectedEvent) {
+        return evidence(kind, ruling, partition, row, detail, detectedEvent);
     }
 
     /** Describes the acknowledgement of a record, followed by the detail that shows it missing. */
-    static AnomalyEvidence evidence(PartitionFindings found, int row, String detail, long detectedEvent) {
-        PartitionCheck partition = found.partition();
+    static Anomaly evidence(
+            AnomalyKind kind, Judgement ruling, PartitionCheck partition, int row, String detail, long detectedEvent) {
         Records records = partition.records();
         long offset = records.offset(row);
         String where = offset == Event.UNKNOWN_OFFSET ? "at an unknown offset" : "at offset " + offset;
         String text = "value " + partition.value(row) + " was acknowledged " + where + " of " + partition.name() + " ("
                 + partition.at(records.completed(row)) + ")" + detail;
-        return found.evidence(offset, row, text, records.invoked(row), records.completed(row), detectedEvent)
+        return partition
+                .anomaly(
+                        kind,
+                        ruling,
+                        offset,
+                        row,
+                        () -> text,
+                        records.invoked(row),
+                        records.completed(row),
+                        detectedEvent)
                 .withContext(
                         records.invoked(row), detectedEvent == Records.NONE ? records.completed(row) : detectedEvent);
     }

@@ -27,7 +27,6 @@ public final class MinIsrCommits {
     private MinIsrCommits() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         int highest = partition.evidence().contracts().highestMinIsr(EventIndex.NEVER);
         // Too few replicas at the time of a send only select its record. The proof is the number of replicas that can
         // have had the record, or the ISRs that a leader can have used.
@@ -41,7 +40,7 @@ public final class MinIsrCommits {
             if (records.offset(row) != Event.UNKNOWN_OFFSET
                     && (smallIsr.floorEntry(records.invoked(row)).getValue()
                             || fewRunning.floorEntry(records.invoked(row)).getValue())) {
-                check(found, row);
+                check(partition, report, row);
             }
         }
     }
@@ -75,8 +74,7 @@ public final class MinIsrCommits {
         return few;
     }
 
-    private static void check(PartitionFindings found, int row) {
-        PartitionCheck partition = found.partition();
+    private static void check(PartitionCheck partition, Report report, int row) {
         Records records = partition.records();
         boolean acknowledged =
                 records.isAcknowledgedOccurrence(row) && partition.evidence().acks(row) == Acks.ALL;
@@ -92,19 +90,18 @@ public final class MinIsrCommits {
             String proof = tooFewCopies
                     ? "it can only have been on the in-sync replicas " + holders
                     : "the ISR of its leader was too small";
-            found.addAnomaly(
+            report.add(partition.anomaly(
                     acknowledged ? AnomalyKind.ACK_BELOW_MIN_ISR : AnomalyKind.COMMIT_BELOW_MIN_ISR,
                     Ruling.FORBIDDEN,
-                    () -> found.evidence(
-                            records.offset(row),
-                            row,
-                            "value " + partition.value(row) + " at offset " + records.offset(row) + " of "
-                                    + partition.name() + " was "
-                                    + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " ("
-                                    + partition.at(event)
-                                    + ") when " + proof + "; min.insync.replicas is " + minimum,
-                            records.invoked(row),
-                            event));
+                    records.offset(row),
+                    row,
+                    () -> "value " + partition.value(row) + " at offset " + records.offset(row) + " of "
+                            + partition.name() + " was "
+                            + (event == records.completed(row) ? "acknowledged" : "visible to consumers") + " ("
+                            + partition.at(event)
+                            + ") when " + proof + "; min.insync.replicas is " + minimum,
+                    records.invoked(row),
+                    event));
         }
     }
 

@@ -26,24 +26,22 @@ public final class NoProgress {
     private NoProgress() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (StalledService stall : partition.history().stalls(partition.number())) {
             if (stall.isViolation()) {
-                found.addAnomaly(
+                report.add(partition.anomaly(
                         AnomalyKind.NO_PROGRESS,
                         ruling(partition, stall),
-                        () -> found.evidence(
-                                Event.UNKNOWN_OFFSET,
-                                Records.NONE,
-                                stall.describe(),
-                                stall.firstEvent(),
-                                stall.lastEvent()));
+                        Event.UNKNOWN_OFFSET,
+                        Records.NONE,
+                        () -> stall.describe(),
+                        stall.firstEvent(),
+                        stall.lastEvent()));
             }
         }
         OptionalLong limitMs = partition.history().expectations().progress().unavailableMs();
         if (limitMs.isPresent()) {
-            unavailable(found, limitMs.getAsLong());
-            delayedReads(found, limitMs.getAsLong());
+            unavailable(partition, report, limitMs.getAsLong());
+            delayedReads(partition, report, limitMs.getAsLong());
         } else if (partition.history().requirements().has(Guarantee.AVAILABILITY)) {
             report.untested(Guarantee.AVAILABILITY, "outages", "there is no limit; set max-unavailable");
         }
@@ -92,8 +90,7 @@ public final class NoProgress {
      * The time before the run's first acknowledgement does not count, because it includes the start of the clients.
      * Nor does the time after a fault has deleted the topic.
      */
-    private static void unavailable(PartitionFindings found, long limitMs) {
-        PartitionCheck partition = found.partition();
+    private static void unavailable(PartitionCheck partition, Report report, long limitMs) {
         HistoryIndex history = partition.history();
         long startMs = TimeUnit.NANOSECONDS.toMillis(history.progress().firstAcknowledgementNanos());
         long deletion = history.faults().topicDeletionEvent(partition.name());
@@ -115,16 +112,18 @@ public final class NoProgress {
                         fromMs / 1e3,
                         toMs / 1e3,
                         limitMs);
-                found.addAnomaly(
+                report.add(partition.anomaly(
                         AnomalyKind.UNAVAILABLE,
                         ofOutage(partition.history()),
-                        () -> found.evidence(Event.UNKNOWN_OFFSET, Records.NONE, text, sendsOf(partition, window)));
+                        Event.UNKNOWN_OFFSET,
+                        Records.NONE,
+                        () -> text,
+                        sendsOf(partition, window)));
             }
         }
     }
 
-    private static void delayedReads(PartitionFindings found, long limitMs) {
-        PartitionCheck partition = found.partition();
+    private static void delayedReads(PartitionCheck partition, Report report, long limitMs) {
         Records records = partition.records();
         for (Wait wait : partition.history().readDelays(partition.number())) {
             if (wait.millis() > limitMs) {
@@ -138,10 +137,14 @@ public final class NoProgress {
                         wait.toNanos() / 1e9,
                         limitMs);
                 int row = wait.row();
-                found.addAnomaly(
+                report.add(partition.anomaly(
                         AnomalyKind.UNAVAILABLE,
                         ofOutage(partition.history()),
-                        () -> found.evidence(records.offset(row), row, text, records.completed(row), wait.pollEvent()));
+                        records.offset(row),
+                        row,
+                        () -> text,
+                        records.completed(row),
+                        wait.pollEvent()));
             }
         }
     }

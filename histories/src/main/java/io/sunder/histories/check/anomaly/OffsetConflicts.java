@@ -1,10 +1,12 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -34,12 +36,12 @@ public final class OffsetConflicts {
 
     private final PartitionCheck partition;
     private final Records records;
-    private final PartitionFindings found;
+    private final Report report;
 
     private OffsetConflicts(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -84,8 +86,8 @@ public final class OffsetConflicts {
         if (rows.size() < 2) {
             unexplainedDivergence(first.offset())
                     .ifPresentOrElse(
-                            conflict -> found.addAnomaly(
-                                    AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, () -> evidence(conflict)),
+                            conflict ->
+                                    report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, conflict)),
                             () -> conflictWithLostRecord(first.offset()));
             return;
         }
@@ -103,14 +105,14 @@ public final class OffsetConflicts {
         Ruling ruling = Objects.requireNonNull(rulings.get(strictestFirst.get(1)))
                 .or(() ->
                         partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
-        strictestFirst.forEach(row -> found.reportedRecords().add(row, ruling.anomalyClass()));
+        strictestFirst.forEach(row -> partition.newlyReported().add(row, ruling.anomalyClass()));
         strictestFirst.stream().skip(1).forEach(row -> replaced(row, ruling, detectedEvent));
         int a = strictestFirst.get(0);
         int b = strictestFirst.get(1);
         Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
                 ? new Records.Conflict(first.offset(), a, b, records.firstSeen(b))
                 : new Records.Conflict(first.offset(), b, a, records.firstSeen(a));
-        found.addAnomaly(AnomalyKind.INCONSISTENT_OFFSETS, ruling, () -> evidence(conflict));
+        report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, ruling, conflict));
     }
 
     /** Returns the last event that shows a record committed: a read, or else its acknowledgement with acks=all. */
@@ -120,27 +122,37 @@ public final class OffsetConflicts {
     }
 
     private void replaced(int row, Ruling ruling, long detectedEvent) {
-        found.reportedRecords().addReplaced(row);
+        partition.newlyReported().addReplaced(row);
         if (ruling.isForbidden()) {
             return; // the replicas may differ, so only a final read shows that the record is missing
         }
-        found.reportedRecords().addMissing(row, AnomalyClass.VIOLATION);
+        partition.newlyReported().addMissing(row, AnomalyClass.VIOLATION);
         if (records.isAcknowledgedOccurrence(row)) {
-            found.addLoss(
-                    LostWrites.kind(ruling),
+            partition.addLoss(
                     row,
-                    ruling,
-                    true,
-                    () -> LostWrites.evidence(found, row, ", but another record has that offset", detectedEvent));
+                    LostWrites.evidence(
+                                    LostWrites.kind(ruling),
+                                    ruling,
+                                    partition,
+                                    row,
+                                    ", but another record has that offset",
+                                    detectedEvent)
+                            .consequenceIf(true),
+                    report);
         } else if (records.wasRead(row)
                 && !records.failed(row)
                 && records.occurrences(row).intStream().noneMatch(partition.evidence()::survived)) {
-            found.addLoss(
-                    AnomalyKind.VANISHED_READ,
+            partition.addLoss(
                     row,
-                    ruling,
-                    true,
-                    () -> VanishedReads.evidence(found, row, "another record has that offset", detectedEvent));
+                    VanishedReads.evidence(
+                                    AnomalyKind.VANISHED_READ,
+                                    ruling,
+                                    partition,
+                                    row,
+                                    "another record has that offset",
+                                    detectedEvent)
+                            .consequenceIf(true),
+                    report);
         }
     }
 
@@ -172,10 +184,8 @@ public final class OffsetConflicts {
         if (read.length > 1) {
             boolean forbidden = IntStream.of(read).anyMatch(partition::hasViolation);
             Records.Conflict conflict = new Records.Conflict(offset, read[0], read[1], records.firstSeen(read[1]));
-            found.addConsequence(
-                    AnomalyKind.INCONSISTENT_OFFSETS,
-                    forbidden ? Ruling.FORBIDDEN : AFTER_LOSS,
-                    () -> evidence(conflict));
+            report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, forbidden ? Ruling.FORBIDDEN : AFTER_LOSS, conflict)
+                    .consequenceIf(true));
         }
     }
 
@@ -183,13 +193,15 @@ public final class OffsetConflicts {
         return records.acked(row) ? records.completed(row) : Records.NONE;
     }
 
-    private AnomalyEvidence evidence(Records.Conflict conflict) {
+    private Anomaly evidence(AnomalyKind kind, Judgement ruling, Records.Conflict conflict) {
         int a = conflict.row();
         int b = conflict.otherRow();
-        return found.evidence(
+        return partition.anomaly(
+                kind,
+                ruling,
                 conflict.offset(),
                 a,
-                "offset " + conflict.offset() + " of " + partition.name() + " holds two values: "
+                () -> "offset " + conflict.offset() + " of " + partition.name() + " holds two values: "
                         + describeObservation(a) + ", and " + describeObservation(b),
                 acknowledged(a),
                 records.firstRead(a),
@@ -220,7 +232,7 @@ public final class OffsetConflicts {
                 .retries()
                 .duplicate(row, second.event())
                 .or(() -> removalOfCopies(rows, detectedEvent));
-        ReportedRecords conflicts = found.reportedRecords();
+        ReportedRecords conflicts = partition.newlyReported();
         boolean consequence = rows.intStream()
                 .anyMatch(copy -> conflicts.hasViolation(copy)
                         || partition.reportedRecords().hasViolation(copy)
@@ -230,25 +242,25 @@ public final class OffsetConflicts {
         } else if (rows.intStream().filter(records::wasRead).count() < 2) {
             return; // the first copy was lost before anyone had read it
         }
-        found.add(
-                AnomalyKind.DUPLICATE,
-                ruling,
-                consequence,
-                () -> found.evidence(
-                                records.offset(second.copy()),
-                                row,
-                                "value " + partition.value(row) + " is at two offsets of " + partition.name() + ": "
-                                        + records.offset(row) + " (" + partition.at(first) + ") and "
-                                        + records.offset(second.copy())
-                                        + " ("
-                                        + partition.at(second.event()) + ")",
-                                records.invoked(row),
-                                acknowledged(row),
-                                records.firstRead(row),
-                                second.event())
-                        .withContext(
-                                records.invoked(row) == Records.NONE ? first : records.invoked(row),
-                                records.completed(row) == Records.NONE ? second.event() : records.completed(row)));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.DUPLICATE,
+                        ruling,
+                        records.offset(second.copy()),
+                        row,
+                        () -> "value " + partition.value(row) + " is at two offsets of " + partition.name() + ": "
+                                + records.offset(row) + " (" + partition.at(first) + ") and "
+                                + records.offset(second.copy())
+                                + " ("
+                                + partition.at(second.event()) + ")",
+                        records.invoked(row),
+                        acknowledged(row),
+                        records.firstRead(row),
+                        second.event())
+                .withContext(
+                        records.invoked(row) == Records.NONE ? first : records.invoked(row),
+                        records.completed(row) == Records.NONE ? second.event() : records.completed(row))
+                .consequenceIf(consequence));
     }
 
     /** Of any two copies, one must have been removed. */
@@ -264,24 +276,22 @@ public final class OffsetConflicts {
 
     private void readTwice(PartitionIndex.ReadTwice twice) {
         if (twice.ofGroup()) {
-            found.note(
+            report.add(evidence(
                     AnomalyKind.REDELIVERY,
-                    Optional.of("a group may redeliver a record after a rebalance"),
-                    () -> evidence(twice));
+                    new Note(Optional.of("a group may redeliver a record after a rebalance")),
+                    twice));
         } else {
-            found.addAnomaly(
-                    AnomalyKind.DUPLICATE,
-                    partition.rules().retries().duplicate(twice.row(), twice.event()),
-                    () -> evidence(twice));
+            report.add(evidence(
+                    AnomalyKind.DUPLICATE, partition.rules().retries().duplicate(twice.row(), twice.event()), twice));
         }
     }
 
-    private AnomalyEvidence evidence(PartitionIndex.ReadTwice twice) {
+    private Anomaly evidence(AnomalyKind kind, Judgement ruling, PartitionIndex.ReadTwice twice) {
         long first = records.firstRead(twice.row());
         String text = "value " + partition.value(twice.row()) + " of " + partition.name() + " was delivered to "
                 + partition.clients().consumer(twice.process()) + " twice (first " + partition.at(first) + ", then "
                 + partition.at(twice.event())
                 + "); the history has no offsets";
-        return found.evidence(Event.UNKNOWN_OFFSET, twice.row(), text, first, twice.event());
+        return partition.anomaly(kind, ruling, Event.UNKNOWN_OFFSET, twice.row(), () -> text, first, twice.event());
     }
 }

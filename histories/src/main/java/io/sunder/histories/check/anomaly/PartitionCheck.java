@@ -1,6 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -12,6 +13,7 @@ import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
 import io.sunder.histories.check.rule.PartitionRules;
@@ -27,13 +29,16 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.RecordValue;
+import io.sunder.histories.verdict.Findings.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
@@ -62,7 +67,7 @@ public final class PartitionCheck {
      */
     public static final class Scope {
         private final HistoryIndex history;
-        private final FindingContext context;
+
         private final VisibleTransactions visible;
         private final ShareFetches shareFetches;
         private final List<ReportedRecords> reportedRecords;
@@ -72,7 +77,7 @@ public final class PartitionCheck {
 
         public Scope(HistoryIndex history, TraceFile trace) {
             this.history = history;
-            this.context = new FindingContext(history);
+
             this.visible = new VisibleTransactions(history);
             this.shareFetches = new ShareFetches(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
@@ -82,10 +87,6 @@ public final class PartitionCheck {
 
         public HistoryIndex history() {
             return history;
-        }
-
-        public FindingContext context() {
-            return context;
         }
 
         public VisibleTransactions visible() {
@@ -219,8 +220,49 @@ public final class PartitionCheck {
     }
 
     /** Returns the records that the running checker has reported. */
-    ReportedRecords newlyReported() {
+    public ReportedRecords newlyReported() {
         return newlyReported;
+    }
+
+    /**
+     * Creates an anomaly of this partition. Its context is the time of its events.
+     *
+     * @param offset the affected offset, or {@link Event#UNKNOWN_OFFSET}
+     * @param row the affected record, or {@link Records#NONE}
+     * @param proof the events that prove it; {@link Records#NONE} is omitted
+     */
+    public Anomaly anomaly(
+            AnomalyKind kind, Judgement ruling, long offset, int row, Supplier<String> text, long... proof) {
+        Anomaly anomaly = Anomaly.of(kind, ruling, name(), text, proof).at(offset, offset);
+        List<Long> events = anomaly.events().isEmpty() ? List.of(0L) : anomaly.events();
+        return anomaly.withValue(
+                        row == Records.NONE
+                                ? Optional.empty()
+                                : Optional.of(valueWithId(records().value(row))))
+                .withContext(events.get(0), events.get(events.size() - 1));
+    }
+
+    /** Returns the value with the given id, for an anomaly. */
+    public Anomaly.Value valueWithId(long id) {
+        return new Anomaly.Value(text(id), OptionalLong.of(id));
+    }
+
+    /**
+     * Reports an anomaly that says that a record is missing. Unless that is forbidden or normal, it is held back until
+     * {@link Durability} has decided whether the record was lost.
+     */
+    void addLoss(int row, Anomaly loss, Report report) {
+        if (loss.ruling() instanceof Ruling ruling && !ruling.isForbidden() && ruling.role() != Role.NORMAL) {
+            possibleLosses.add(new PossibleLoss(row, ruling, loss));
+        } else {
+            report.add(loss);
+        }
+    }
+
+    /** Marks a record as missing. It was deleted if the cleanup policy explains that, and otherwise lost. */
+    void markMissing(int row, Ruling deletion, Ruling ruling) {
+        newlyReported.addMissing(row, deletion.anomalyClass());
+        newlyReported.add(row, ruling.anomalyClass());
     }
 
     /** Ends the work of a checker: the later ones see the records that it has reported. */
@@ -369,7 +411,7 @@ public final class PartitionCheck {
                         event -> !rules.cleanup().retention(offset, event).isForbidden());
     }
 
-    /** Returns the findings that wait for {@link Durability}; see {@link PartitionFindings#addLoss}. */
+    /** Returns the findings that wait for {@link Durability}; see {@link #addLoss}. */
     List<PossibleLoss> possibleLosses() {
         return possibleLosses;
     }

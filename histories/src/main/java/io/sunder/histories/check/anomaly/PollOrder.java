@@ -1,10 +1,12 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Guarantee;
@@ -23,13 +25,13 @@ public final class PollOrder {
     private final PartitionCheck partition;
     private final Records records;
     private final Gaps gaps;
-    private final PartitionFindings found;
+    private final Report report;
 
     private PollOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -102,19 +104,20 @@ public final class PollOrder {
         int row = record.row();
         Optional<String> shared = shared(partition, gap, records.offset(row));
         if (shared.isPresent()) {
-            found.note(skip(gap), shared, () -> skipped(gap, row, record.count(), records.firstRead(row)));
+            report.add(skipped(skip(gap), new Note(shared), gap, row, record.count(), records.firstRead(row)));
         } else {
-            found.addAnomaly(
-                    skip(gap), record.ruling(), () -> skipped(gap, row, record.count(), records.firstRead(row)));
+            report.add(skipped(skip(gap), record.ruling(), gap, row, record.count(), records.firstRead(row)));
         }
     }
 
-    private AnomalyEvidence skipped(int gap, int row, int count, long read) {
+    private Anomaly skipped(AnomalyKind kind, Judgement ruling, int gap, int row, int count, long read) {
         String more = count == 1 ? "" : " and " + (count - 1) + " more";
         String text = partition.describeGap(gap) + " of " + partition.name() + ", skipping value "
                 + partition.value(row) + " at offset " + records.offset(row) + more + ", which "
                 + (read == Records.NONE ? "the log still had afterwards" : partition.at(read) + " read");
-        return found.evidence(records.offset(row), row, text, read, gaps.before(gap), gaps.completed(gap))
+        return partition
+                .anomaly(
+                        kind, ruling, records.offset(row), row, () -> text, read, gaps.before(gap), gaps.completed(gap))
                 .withContext(gaps.before(gap), gaps.completed(gap));
     }
 
@@ -130,45 +133,47 @@ public final class PollOrder {
         if (records.firstBetween(gaps.from(gap) + 1, gaps.to(gap), row -> true) != Records.NONE) {
             return;
         }
-        found.note(
+        report.add(partition.anomaly(
                 skip(gap),
-                Optional.of(
-                        "the history has no sends, so this may be a transaction marker, a deleted record or a lost record"),
-                () -> found.evidence(
-                        gaps.from(gap) + 1,
-                        Records.NONE,
-                        partition.describeGap(gap) + " of " + partition.name()
-                                + ", and the offsets in between are unknown",
-                        gaps.before(gap),
-                        gaps.completed(gap)));
+                new Note(
+                        Optional.of(
+                                "the history has no sends, so this may be a transaction marker, a deleted record or a lost record")),
+                gaps.from(gap) + 1,
+                Records.NONE,
+                () -> partition.describeGap(gap) + " of " + partition.name()
+                        + ", and the offsets in between are unknown",
+                gaps.before(gap),
+                gaps.completed(gap)));
     }
 
     private void regression(PartitionIndex.PollRegression step) {
         boolean consequence = partition.hasViolation(step.row());
         if (step.withinPoll()) {
-            found.add(
-                    AnomalyKind.INT_NONMONOTONIC_POLL,
-                    Ruling.FORBIDDEN,
-                    consequence,
-                    () -> regression(step, "", " within one poll"));
+            report.add(regression(AnomalyKind.INT_NONMONOTONIC_POLL, Ruling.FORBIDDEN, step, "", " within one poll")
+                    .consequenceIf(consequence));
             return;
         }
-        found.add(
-                AnomalyKind.NONMONOTONIC_POLL,
-                partition.rewind(
-                        partition
-                                .positions()
-                                .ofPolledPosition(
-                                        step.process(), step.previousOffset() + 1, step.previousEvent(), step.event()),
-                        new Rewind(
-                                step.previousOffset() + 1,
-                                step.previousEvent(),
-                                step.offset(),
-                                step.row(),
-                                step.event(),
-                                true)),
-                consequence,
-                () -> regression(step, " (" + partition.at(step.previousEvent()) + ")", ""));
+        report.add(regression(
+                        AnomalyKind.NONMONOTONIC_POLL,
+                        partition.rewind(
+                                partition
+                                        .positions()
+                                        .ofPolledPosition(
+                                                step.process(),
+                                                step.previousOffset() + 1,
+                                                step.previousEvent(),
+                                                step.event()),
+                                new Rewind(
+                                        step.previousOffset() + 1,
+                                        step.previousEvent(),
+                                        step.offset(),
+                                        step.row(),
+                                        step.event(),
+                                        true)),
+                        step,
+                        " (" + partition.at(step.previousEvent()) + ")",
+                        "")
+                .consequenceIf(consequence));
     }
 
     /** A topic that a fault deleted has no log to truncate, whatever its consumers conclude from its successor. */
@@ -195,28 +200,35 @@ public final class PollOrder {
                 : partition
                         .positions()
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
-        found.addAnomaly(
-                AnomalyKind.NONMONOTONIC_POLL,
-                located
-                        ? partition.rewind(
-                                lostPosition,
-                                new Rewind(
-                                        read.lastOffset() + 1,
-                                        read.lastEvent(),
-                                        offset,
-                                        Records.NONE,
-                                        read.event(),
-                                        true))
-                        : lostPosition,
-                () -> found.evidence(offset, Records.NONE, text, read.lastEvent(), read.event())
-                        .upTo(Math.max(offset, read.lastOffset())));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.NONMONOTONIC_POLL,
+                        located
+                                ? partition.rewind(
+                                        lostPosition,
+                                        new Rewind(
+                                                read.lastOffset() + 1,
+                                                read.lastEvent(),
+                                                offset,
+                                                Records.NONE,
+                                                read.event(),
+                                                true))
+                                : lostPosition,
+                        offset,
+                        Records.NONE,
+                        () -> text,
+                        read.lastEvent(),
+                        read.event())
+                .upTo(Math.max(offset, read.lastOffset())));
     }
 
-    private AnomalyEvidence regression(PartitionIndex.PollRegression step, String first, String then) {
+    private Anomaly regression(
+            AnomalyKind kind, Judgement ruling, PartitionIndex.PollRegression step, String first, String then) {
         String text = partition.clients().consumer(step.process()) + " read offset " + step.previousOffset() + " of "
                 + partition.name() + first + " and then offset " + step.offset() + then + " ("
                 + partition.at(step.event()) + ")";
-        return found.evidence(step.offset(), step.row(), text, step.previousEvent(), step.event())
+        return partition
+                .anomaly(kind, ruling, step.offset(), step.row(), () -> text, step.previousEvent(), step.event())
                 .upTo(step.previousOffset());
     }
 }

@@ -19,7 +19,6 @@ import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * Checks exactly-once processing: each input record is consumed by exactly one committed transaction of a group.
@@ -44,17 +43,17 @@ public final class Processing {
 
     public static void check(PartitionCheck.Scope scope, Report report) {
         HistoryIndex history = scope.history();
-        IntFunction<PartitionFindings> partitions = number -> new PartitionFindings(scope.partition(number), report);
+
         Processing processing = new Processing(history);
-        processing.collectOutputs(partitions);
-        for (int partition = 0; partition < history.partitionCount(); partition++) {
-            for (GroupProgress progress : history.partition(partition).groups()) {
+        processing.collectOutputs(scope);
+        for (int number = 0; number < history.partitionCount(); number++) {
+            for (GroupProgress progress : history.partition(number).groups()) {
                 if (!progress.consumptions().isEmpty()) {
-                    PartitionFindings found = partitions.apply(partition);
+                    PartitionCheck partition = scope.partition(number);
                     RepeatedProcessing.check(
-                            found, progress, processing.with(found.partition(), progress, Outcome.COMMITTED));
-                    processing.lost(found, progress);
-                    long continued = processing.sorted(found.partition(), progress, Outcome.COMMITTED).stream()
+                            partition, report, progress, processing.with(partition, progress, Outcome.COMMITTED));
+                    processing.lost(partition, report, progress);
+                    long continued = processing.sorted(partition, progress, Outcome.COMMITTED).stream()
                             .skip(1)
                             .filter(Consumption::declared)
                             .count();
@@ -98,11 +97,11 @@ public final class Processing {
      * Infers outcomes. One output record that was read proves a commit, unless an abort marker may have been lost; no
      * output, despite later records, proves an abort.
      */
-    private void collectOutputs(IntFunction<PartitionFindings> partitions) {
+    private void collectOutputs(PartitionCheck.Scope scope) {
         for (int partition = 0; partition < history.partitionCount(); partition++) {
             Records records = history.partition(partition).records();
             if (records.hasOperations()) {
-                collectOutputs(partitions.apply(partition).partition(), latestSentRead(partition));
+                collectOutputs(scope.partition(partition), latestSentRead(partition));
             }
         }
     }
@@ -173,8 +172,7 @@ public final class Processing {
     }
 
     /** Detects lost processing. Only declared ranges show where the group continued; polls alone do not. */
-    private void lost(PartitionFindings found, GroupProgress progress) {
-        PartitionCheck partition = found.partition();
+    private void lost(PartitionCheck partition, Report report, GroupProgress progress) {
         Records records = partition.records();
         List<Consumption> uncertain = sorted(partition, progress, Outcome.UNKNOWN);
         List<Consumption> committed = sorted(partition, progress, Outcome.COMMITTED);
@@ -200,7 +198,7 @@ public final class Processing {
                                             && !partition.reportedRecords().skipped(progress, records.offset(r))
                                             && !consumedBy(uncertain, records.offset(r)),
                                     r -> partition.skip(r, () -> reset, consumption.from(), Absence.by(detectedEvent)))
-                            .ifPresent(record -> lost(found, progress, consumption, record));
+                            .ifPresent(record -> lost(partition, report, progress, consumption, record));
                 }
                 reached = Math.max(reached, consumption.to());
                 reachedAfterEvent = history.transactions().invoked(consumption.transaction());
@@ -232,24 +230,26 @@ public final class Processing {
     }
 
     private void lost(
-            PartitionFindings found, GroupProgress progress, Consumption following, PartitionCheck.RuledRecord record) {
+            PartitionCheck partition,
+            Report report,
+            GroupProgress progress,
+            Consumption following,
+            PartitionCheck.RuledRecord record) {
         int row = record.row();
-        PartitionCheck partition = found.partition();
         long detectedEvent = history.transactions().completed(following.transaction());
 
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.LOST_PROCESSING,
                 record.ruling(),
-                () -> found.evidence(
-                        partition.records().offset(row),
-                        row,
-                        "the transactions of " + progress.group().describe() + " advanced to offset " + following.to()
-                                + " of "
-                                + partition.name() + " (" + partition.at(detectedEvent)
-                                + "), but no committed transaction consumed value "
-                                + partition.value(row) + " at offset "
-                                + partition.records().offset(row),
-                        partition.existedEvent(row),
-                        detectedEvent));
+                partition.records().offset(row),
+                row,
+                () -> "the transactions of " + progress.group().describe() + " advanced to offset " + following.to()
+                        + " of "
+                        + partition.name() + " (" + partition.at(detectedEvent)
+                        + "), but no committed transaction consumed value "
+                        + partition.value(row) + " at offset "
+                        + partition.records().offset(row),
+                partition.existedEvent(row),
+                detectedEvent));
     }
 }

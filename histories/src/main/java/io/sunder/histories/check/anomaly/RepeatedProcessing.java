@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.Records;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
  * that commit.
  */
 final class RepeatedProcessing {
-    private final PartitionFindings found;
+    private final Report report;
     private final PartitionCheck partition;
     private final Transactions transactions;
     private final GroupProgress progress;
@@ -30,9 +31,9 @@ final class RepeatedProcessing {
     /** By end offset, the consumptions that no later one has reached. A lower key has a later consumption. */
     private final NavigableMap<Long, Consumption> lastReached = new TreeMap<>();
 
-    private RepeatedProcessing(PartitionFindings found, GroupProgress progress) {
-        this.found = found;
-        this.partition = found.partition();
+    private RepeatedProcessing(PartitionCheck partition, Report report, GroupProgress progress) {
+        this.report = report;
+        this.partition = partition;
         this.transactions = partition.transactions();
         this.progress = progress;
     }
@@ -42,8 +43,8 @@ final class RepeatedProcessing {
      *
      * @param committed what the group's committed transactions consumed, in the order in which they completed
      */
-    static void check(PartitionFindings found, GroupProgress progress, List<Consumption> committed) {
-        RepeatedProcessing check = new RepeatedProcessing(found, progress);
+    static void check(PartitionCheck partition, Report report, GroupProgress progress, List<Consumption> committed) {
+        RepeatedProcessing check = new RepeatedProcessing(partition, report, progress);
         committed.stream().filter(one -> one.from() < one.to()).forEach(check::consume);
     }
 
@@ -105,19 +106,18 @@ final class RepeatedProcessing {
         long offset = partition.records().offset(row);
         long firstEvent = completed(earlier);
         long secondEvent = completed(later);
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.TWICE_PROCESSED,
                 ruling,
-                () -> found.evidence(
-                        offset,
-                        row,
-                        "value " + partition.value(row) + " at offset " + offset + " of " + partition.name()
-                                + " was consumed by two committed transactions of "
-                                + progress.group().describe() + ", of " + client(earlier) + " and of "
-                                + client(later) + " (" + partition.at(firstEvent) + " and "
-                                + partition.at(secondEvent) + ")",
-                        firstEvent,
-                        secondEvent));
+                offset,
+                row,
+                () -> "value " + partition.value(row) + " at offset " + offset + " of " + partition.name()
+                        + " was consumed by two committed transactions of "
+                        + progress.group().describe() + ", of " + client(earlier) + " and of "
+                        + client(later) + " (" + partition.at(firstEvent) + " and "
+                        + partition.at(secondEvent) + ")",
+                firstEvent,
+                secondEvent));
     }
 
     private String client(Consumption consumption) {

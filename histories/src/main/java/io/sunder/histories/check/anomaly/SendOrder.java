@@ -1,19 +1,20 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +40,13 @@ import org.jspecify.annotations.Nullable;
 public final class SendOrder {
     private final PartitionCheck partition;
     private final Records records;
-    private final PartitionFindings found;
+    private final Report report;
     private @Nullable RisingOffsets endOffsets;
 
     private SendOrder(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -95,7 +96,7 @@ public final class SendOrder {
     private boolean isReportable(int row) {
         return partition.ordered(row)
                 && !records.duplicated(row)
-                && !found.reportedRecords().hasViolation(row);
+                && !partition.newlyReported().hasViolation(row);
     }
 
     private void acrossOperations() {
@@ -172,12 +173,12 @@ public final class SendOrder {
     private void belowEndOffset(int row, RisingOffsets.Entry response) {
         misplaced(
                 row,
-                AnomalyKind.REALTIME_REORDER,
-                partition.losses().ofOffset(records.offset(row), response.event(), partition.seenEvent(row)),
-                () -> found.evidence(
+                partition.anomaly(
+                        AnomalyKind.REALTIME_REORDER,
+                        partition.losses().ofOffset(records.offset(row), response.event(), partition.seenEvent(row)),
                         records.offset(row),
                         row,
-                        "a consumer received end offset " + response.offset() + " of " + partition.name() + " ("
+                        () -> "a consumer received end offset " + response.offset() + " of " + partition.name() + " ("
                                 + partition.at(response.event()) + "), and value " + partition.value(row)
                                 + ", sent after that ("
                                 + partition.at(records.invoked(row)) + "), was read at offset " + records.offset(row),
@@ -191,12 +192,13 @@ public final class SendOrder {
         String seen = seenEvent == records.completed(before) ? " acknowledged" : " read";
         misplaced(
                 row,
-                kind,
-                ruling,
-                () -> found.evidence(
+                partition.anomaly(
+                        kind,
+                        ruling,
                         records.offset(row),
                         row,
-                        subject + "value " + partition.value(before) + seen + " at offset " + records.offset(before)
+                        () -> subject + "value " + partition.value(before) + seen + " at offset "
+                                + records.offset(before)
                                 + " of " + partition.name() + " (" + partition.at(seenEvent) + "), and value "
                                 + partition.value(row)
                                 + ", sent after that (" + partition.at(records.invoked(row))
@@ -208,12 +210,13 @@ public final class SendOrder {
                         partition.seenEvent(row)));
     }
 
-    private void misplaced(int row, AnomalyKind kind, Ruling ruling, Supplier<AnomalyEvidence> evidence) {
-        boolean repeated = found.reportedRecords().misplaced(row) && !ruling.isForbidden();
-        found.reportedRecords().addMisplaced(row);
-        found.reportedRecords().add(row, ruling.anomalyClass());
+    private void misplaced(int row, Anomaly anomaly) {
+        AnomalyClass anomalyClass = anomaly.ruling().anomalyClass();
+        boolean repeated = partition.newlyReported().misplaced(row) && anomalyClass != AnomalyClass.VIOLATION;
+        partition.newlyReported().addMisplaced(row);
+        partition.newlyReported().add(row, anomalyClass);
         if (!repeated) {
-            found.addAnomaly(kind, ruling, evidence);
+            report.add(anomaly);
         }
     }
 
@@ -267,7 +270,7 @@ public final class SendOrder {
                 other -> records.sent(other)
                         && !records.failed(other)
                         && !partition.reportedRecords().missing(other)
-                        && !found.reportedRecords().misplaced(other)
+                        && !partition.newlyReported().misplaced(other)
                         && !records.conflicting(other)
                         && !records.duplicated(other)
                         && records.invoked(other) != records.invoked(row));
@@ -276,12 +279,12 @@ public final class SendOrder {
     private void reportDecrease(int before, int row) {
         misplaced(
                 row,
-                AnomalyKind.INT_NONMONOTONIC_SEND,
-                unordered(before, row).or(() -> offsetReuse(before, row)),
-                () -> found.evidence(
+                partition.anomaly(
+                        AnomalyKind.INT_NONMONOTONIC_SEND,
+                        unordered(before, row).or(() -> offsetReuse(before, row)),
                         records.offset(row),
                         row,
-                        operation(row) + " sent value " + partition.value(before) + " and then value "
+                        () -> operation(row) + " sent value " + partition.value(before) + " and then value "
                                 + partition.value(row)
                                 + " to "
                                 + partition.name() + ", and they received the decreasing offsets "
@@ -292,22 +295,21 @@ public final class SendOrder {
     }
 
     private void skipped(int before, int between, int row) {
-        found.note(
+        report.add(partition.anomaly(
                 AnomalyKind.INT_SEND_SKIP,
-                Optional.of("writes of transactions are not isolated: their records may interleave in a log"),
-                () -> found.evidence(
-                        records.offset(between),
-                        between,
-                        "between value " + partition.value(before) + " at offset " + records.offset(before)
-                                + " and value "
-                                + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
-                                + ", which "
-                                + operation(row) + " sent, lies value " + partition.value(between) + " of "
-                                + partition.clients().producer(records.process(between)) + " at offset "
-                                + records.offset(between),
-                        records.invoked(row),
-                        records.completed(row),
-                        records.invoked(between)));
+                new Note(Optional.of("writes of transactions are not isolated: their records may interleave in a log")),
+                records.offset(between),
+                between,
+                () -> "between value " + partition.value(before) + " at offset " + records.offset(before)
+                        + " and value "
+                        + partition.value(row) + " at offset " + records.offset(row) + " of " + partition.name()
+                        + ", which "
+                        + operation(row) + " sent, lies value " + partition.value(between) + " of "
+                        + partition.clients().producer(records.process(between)) + " at offset "
+                        + records.offset(between),
+                records.invoked(row),
+                records.completed(row),
+                records.invoked(between)));
     }
 
     private String operation(int row) {
@@ -337,12 +339,13 @@ public final class SendOrder {
                 .or(() -> offsetReuse(before, row));
         misplaced(
                 row,
-                AnomalyKind.NONMONOTONIC_SEND,
-                ruling,
-                () -> found.evidence(
+                partition.anomaly(
+                        AnomalyKind.NONMONOTONIC_SEND,
+                        ruling,
                         records.offset(row),
                         row,
-                        partition.clients().producerInstance(producer) + " sent value " + partition.value(before) + " ("
+                        () -> partition.clients().producerInstance(producer) + " sent value " + partition.value(before)
+                                + " ("
                                 + partition.at(records.invoked(before)) + ") and then value " + partition.value(row)
                                 + " ("
                                 + partition.at(records.invoked(row)) + ") to " + partition.name()

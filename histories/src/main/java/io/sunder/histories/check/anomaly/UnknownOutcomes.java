@@ -10,6 +10,7 @@ import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract.Isolation;
 import io.sunder.histories.history.read.Event;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,14 +27,14 @@ import java.util.stream.IntStream;
 public final class UnknownOutcomes {
     private final PartitionCheck partition;
     private final Records records;
-    private final PartitionFindings found;
+    private final Report report;
     private final HeldBackRecords heldBack;
 
     private UnknownOutcomes(PartitionCheck partition, Report report) {
         this.partition = partition;
         this.records = partition.records();
-        this.found = new PartitionFindings(partition, report);
-        this.heldBack = new HeldBackRecords(found);
+        this.report = report;
+        this.heldBack = new HeldBackRecords(partition, report);
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -82,7 +83,7 @@ public final class UnknownOutcomes {
     }
 
     private void skipped(int row, int gap, Gaps gaps) {
-        if (!found.reportedRecords().missing(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
+        if (!partition.newlyReported().missing(row) && !partition.losses().mayBeOfEarlierLog(gap, row)) {
             missing(
                     row,
                     cleanup().deletion(row, partition.absence(gap)),
@@ -114,7 +115,7 @@ public final class UnknownOutcomes {
         String detail = ", but it was never consumed, although a consumer reached a record that was sent later ("
                 + partition.at(detectedEvent) + ")";
         unread.stream()
-                .filter(row -> !found.reportedRecords().missing(row) && latestSent > writtenBy(row))
+                .filter(row -> !partition.newlyReported().missing(row) && latestSent > writtenBy(row))
                 .forEach(
                         row -> missing(row, cleanup().deletion(row, Absence.by(detectedEvent)), detectedEvent, detail));
     }
@@ -131,7 +132,7 @@ public final class UnknownOutcomes {
     }
 
     private void notInFinalRead(int row, PartitionFinalRead read, long latestSent) {
-        if (found.reportedRecords().missing(row) || writtenBy(row) >= read.requestEvent()) {
+        if (partition.newlyReported().missing(row) || writtenBy(row) >= read.requestEvent()) {
             return;
         }
         long offset = records.claimedOffset(row);
@@ -166,10 +167,12 @@ public final class UnknownOutcomes {
         heldBack.report(
                 read,
                 Optional.of("its transaction's marker may not have reached " + partition.name() + " yet"),
-                () -> found.evidence(
+                ruling -> partition.anomaly(
+                        AnomalyKind.UNSEEN,
+                        ruling,
                         records.claimedOffset(row),
                         row,
-                        "value " + partition.value(row) + " was sent to " + partition.name()
+                        () -> "value " + partition.value(row) + " was sent to " + partition.name()
                                 + " in a transaction that must have committed, because another of its records was read ("
                                 + partition.at(seen) + "), and the final read ended at " + read.targetOffset()
                                 + " without it",
@@ -184,7 +187,7 @@ public final class UnknownOutcomes {
 
     private void missing(int row, Ruling deletion, long detectedEvent, String detail) {
         Ruling ruling = deletion.or(() -> partition.losses().ofVisibleRecord(row, detectedEvent));
-        found.markMissing(row, deletion, ruling);
+        partition.markMissing(row, deletion, ruling);
         partition.scope().missing().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
     }
 }

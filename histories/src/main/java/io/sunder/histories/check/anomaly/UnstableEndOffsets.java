@@ -20,7 +20,6 @@ public final class UnstableEndOffsets {
     private UnstableEndOffsets() {}
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         if (!partition.index().hasTransactions()
                 || !partition.transactions().commitsTimed()
                 || partition.contract().isolation() != Isolation.READ_COMMITTED) {
@@ -39,7 +38,7 @@ public final class UnstableEndOffsets {
                 if (early.isPresent()
                         && isReportable(partition, row)
                         && reportedEvents.add(early.get().event())) {
-                    report(found, row, early.get(), commitEvent);
+                    report(partition, report, row, early.get(), commitEvent);
                 }
             }
         }
@@ -52,8 +51,8 @@ public final class UnstableEndOffsets {
                 && !partition.reportedRecords().readEarly(row);
     }
 
-    private static void report(PartitionFindings found, int row, RisingOffsets.Entry response, long commitEvent) {
-        PartitionCheck partition = found.partition();
+    private static void report(
+            PartitionCheck partition, Report report, int row, RisingOffsets.Entry response, long commitEvent) {
         Records records = partition.records();
         long offset = records.offset(row);
         // The end offset may be that of a log that was truncated before the transaction wrote to it.
@@ -62,18 +61,17 @@ public final class UnstableEndOffsets {
                 .ofOffset(offset, response.event(), commitEvent)
                 // The last stable offset is never below the log start offset.
                 .or(() -> partition.rules().cleanup().retention(response.offset() - 1, response.event()));
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.UNSTABLE_END_OFFSET,
                 ruling,
-                () -> found.evidence(
-                        offset,
-                        row,
-                        "a consumer received end offset " + response.offset() + " of " + partition.name()
-                                + " under read_committed (" + partition.at(response.event())
-                                + "), although the transaction of value " + partition.value(row) + " at offset "
-                                + offset + " was open until event " + commitEvent,
-                        records.invoked(row),
-                        response.event(),
-                        records.completed(row)));
+                offset,
+                row,
+                () -> "a consumer received end offset " + response.offset() + " of " + partition.name()
+                        + " under read_committed (" + partition.at(response.event())
+                        + "), although the transaction of value " + partition.value(row) + " at offset "
+                        + offset + " was open until event " + commitEvent,
+                records.invoked(row),
+                response.event(),
+                records.completed(row)));
     }
 }

@@ -1,10 +1,11 @@
 package io.sunder.histories.check.anomaly;
 
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -22,7 +23,7 @@ public final class VanishedReads {
     private final PartitionCheck partition;
     private final Records records;
     private final Gaps gaps;
-    private final PartitionFindings found;
+    private final Report report;
     /** For each row, the first process that skipped the record after its last read. */
     private final Int2LongOpenHashMap skippedBy = new Int2LongOpenHashMap(0);
 
@@ -35,7 +36,7 @@ public final class VanishedReads {
         this.partition = partition;
         this.records = partition.records();
         this.gaps = partition.index().gaps();
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
         skippedBy.defaultReturnValue(Records.NONE);
     }
 
@@ -62,7 +63,7 @@ public final class VanishedReads {
     private boolean isUnreported(int row) {
         return partition.isConsistent(row)
                 && !partition.reportedRecords().missing(row)
-                && !found.reportedRecords().missing(row);
+                && !partition.newlyReported().missing(row);
     }
 
     private void checkGap(int gap) {
@@ -158,22 +159,30 @@ public final class VanishedReads {
     }
 
     private void report(int row, Proof proof) {
-        found.markMissing(row, proof.deletion, proof.ruling);
-        found.addLoss(
-                AnomalyKind.VANISHED_READ,
+        partition.markMissing(row, proof.deletion, proof.ruling);
+        partition.addLoss(
                 row,
-                proof.ruling,
-                false,
-                () -> evidence(found, row, proof.detail.get(), proof.detectedEvent));
+                evidence(
+                        AnomalyKind.VANISHED_READ,
+                        proof.ruling,
+                        partition,
+                        row,
+                        proof.detail.get(),
+                        proof.detectedEvent),
+                report);
     }
 
-    static AnomalyEvidence evidence(PartitionFindings found, int row, String detail, long detectedEvent) {
-        PartitionCheck partition = found.partition();
+    static Anomaly evidence(
+            AnomalyKind kind, Judgement ruling, PartitionCheck partition, int row, String detail, long detectedEvent) {
         Records records = partition.records();
-        return found.evidence(
+        return partition
+                .anomaly(
+                        kind,
+                        ruling,
                         records.offset(row),
                         row,
-                        "value " + partition.value(row) + " was " + (records.acked(row) ? "acknowledged and " : "")
+                        () -> "value " + partition.value(row) + " was "
+                                + (records.acked(row) ? "acknowledged and " : "")
                                 + "read at offset " + records.offset(row) + " of " + partition.name() + " ("
                                 + partition.at(records.firstRead(row))
                                 + ") and is now missing: " + detail,

@@ -1,15 +1,12 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.application.Inputs.Input;
-import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.OffsetRange;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,7 +14,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -57,51 +54,31 @@ final class ResultFindings {
                 .add(anomaly);
     }
 
-    /** Returns the findings in report order. Explained groups come first, by time. */
-    List<Findings> findings() {
-        Map<List<?>, List<Group>> byKindAndClass = groups.values().stream()
+    /** Returns one anomaly for each group, in report order. Explained groups come first, by time. */
+    List<Anomaly> findings() {
+        return groups.values().stream()
                 .sorted(Comparator.comparing((Group group) -> group.key.kind)
                         .thenComparing(group -> group.key.anomalyClass, Comparator.reverseOrder())
                         .thenComparing(group -> group.cause
                                 .map(cause -> cause.step().sequence())
                                 .orElse(Long.MAX_VALUE)))
-                .collect(Collectors.groupingBy(
-                        group -> List.of(group.key.kind, group.key.anomalyClass),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        return byKindAndClass.values().stream().map(this::findings).toList();
+                .map(this::anomaly)
+                .toList();
     }
 
-    private Findings findings(List<Group> same) {
-        long count = same.stream().mapToLong(Group::count).sum();
-        return new Findings(
-                same.get(0).key.kind,
-                same.get(0).key.anomalyClass,
-                same.get(0).anomalies.get(0).ruling().role(),
-                count,
-                same.stream()
-                        .collect(Collectors.groupingBy(
-                                group -> group.key.partition, Collectors.summingLong(Group::count))),
-                Map.of(),
-                count,
-                same.stream().map(this::example).toList(),
-                same.stream().map(this::extent).toList());
-    }
-
-    private AnomalyExample example(Group group) {
+    private Anomaly anomaly(Group group) {
         ResultAnomaly first = group.anomalies.get(0);
+        long[] events = events(first).stream().mapToLong(Long::longValue).toArray();
         long near = group.cause
                 .map(cause -> Math.max(0, cause.step().eventsBefore() - 1))
-                .orElseGet(() -> events(first).get(0));
-        return new AnomalyExample(
-                group.key.partition,
-                first.offset(),
-                first.input().map(Input::id),
-                events(first),
-                group.text,
-                first.ruling().clause(),
-                new FindingContext(history).describe(group.key.partition, near, near),
-                group.cause.map(Cause::faultyStep));
+                .orElseGet(() -> events[0]);
+        long offset = first.offset().orElse(-1);
+        Anomaly anomaly = Anomaly.of(first.kind(), first.ruling(), first.partition(), group::text, events)
+                .at(offset, offset)
+                .withValue(first.input().map(input -> new Anomaly.Value(input.id(), OptionalLong.empty())))
+                .withContext(near, near)
+                .withExtent(extent(group));
+        return group.cause.map(cause -> anomaly.withStep(cause.faultyStep())).orElse(anomaly);
     }
 
     /** A loss is proven by the end of the application's work, and any other anomaly by its results. */

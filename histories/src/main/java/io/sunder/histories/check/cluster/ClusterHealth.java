@@ -1,20 +1,16 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ClusterTimeline;
-import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,7 +25,8 @@ public final class ClusterHealth {
     /** Judges the node exits, the recovery report and the quorum of a history. Every finding is an example. */
     public static void check(RunEvidence run, Report report) {
         findings(run.history(), report::add)
-                .forEach(finding -> report.add(summary(finding, run.history().times())));
+                .forEach(finding -> report.add(finding.aloneAt(
+                        run.history().times().time(finding.events().get(0)))));
     }
 
     /**
@@ -40,17 +37,16 @@ public final class ClusterHealth {
     public static boolean explainsFailedHeal(HistoryIndex history, RecordedFault fault) {
         return history.faults().healFailedInCluster(fault)
                 && findings(history, reason -> {}).stream()
-                        .filter(finding -> finding.anomalyClass() == AnomalyClass.VIOLATION)
-                        .map(Finding::example)
-                        .filter(example -> fault.targets().contains(example.partition()))
-                        .anyMatch(example -> example.events().stream()
+                        .filter(finding -> finding.ruling().anomalyClass() == AnomalyClass.VIOLATION)
+                        .filter(finding -> fault.targets().contains(finding.place()))
+                        .anyMatch(finding -> finding.events().stream()
                                 .allMatch(event -> event > fault.beginIndex() && event < fault.endEventOrNever()));
     }
 
-    private static List<Finding> findings(HistoryIndex history, Consumer<UnknownReason> unknown) {
+    private static List<Anomaly> findings(HistoryIndex history, Consumer<UnknownReason> unknown) {
         ClusterTimeline cluster = history.cluster();
         List<RecordedFault> faults = cluster.faults().all();
-        List<Finding> findings = new ArrayList<>();
+        List<Anomaly> findings = new ArrayList<>();
         new NodeExits(cluster.incarnations()).check(faults, findings::add, unknown);
         findings.addAll(OfflineLogDirs.check(cluster.incarnations(), faults));
         Set<Integer> failed = cluster.incarnations().exits().stream()
@@ -71,24 +67,9 @@ public final class ClusterHealth {
         return findings;
     }
 
-    private static boolean isViolation(Exit exit, List<Finding> findings) {
+    private static boolean isViolation(Exit exit, List<Anomaly> findings) {
         return findings.stream()
-                .anyMatch(finding -> finding.anomalyClass() == AnomalyClass.VIOLATION
-                        && finding.example().events().contains(exit.exitedEvent()));
-    }
-
-    private static Findings summary(Finding finding, EventTimes times) {
-        String subject = finding.example().partition();
-        long nanos = times.time(finding.example().events().get(0));
-        return new Findings(
-                finding.kind(),
-                finding.anomalyClass(),
-                finding.role(),
-                1,
-                Map.of(subject, 1L),
-                Map.of(),
-                1,
-                List.of(finding.example()),
-                List.of(new Extent(subject, 1, List.of(), nanos, nanos, nanos, List.of())));
+                .anyMatch(finding -> finding.ruling().anomalyClass() == AnomalyClass.VIOLATION
+                        && finding.events().contains(exit.exitedEvent()));
     }
 }

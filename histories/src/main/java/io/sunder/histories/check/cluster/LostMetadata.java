@@ -1,11 +1,11 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.QuorumEvent.MetadataRead;
 import io.sunder.histories.history.event.QuorumEvent.MetadataWrite;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Findings.Finding;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,12 +35,12 @@ final class LostMetadata {
     /** The first event that acknowledged the deletion of each key. */
     private final Map<Integer, Long> deleted = new HashMap<>();
 
-    private final Map<Integer, Finding> firstByBroker = new TreeMap<>();
+    private final Map<Integer, Anomaly> firstByBroker = new TreeMap<>();
 
     private LostMetadata() {}
 
     /** Returns the first violation of each broker. Later reads would repeat it. */
-    static List<Finding> check(Map<Long, QuorumEvent> events) {
+    static List<Anomaly> check(Map<Long, QuorumEvent> events) {
         LostMetadata check = new LostMetadata();
         events.forEach((index, event) -> {
             if (event instanceof MetadataWrite write) {
@@ -78,7 +78,7 @@ final class LostMetadata {
         read.keys().forEach(key -> onCommitted(key, event));
     }
 
-    private Optional<Finding> violation(long event, MetadataRead read, int newest) {
+    private Optional<Anomaly> violation(long event, MetadataRead read, int newest) {
         long newestEvent = invoked.getOrDefault(newest, event);
         Set<Integer> keys = Set.copyOf(read.keys());
         List<Integer> missing = required.entrySet().stream()
@@ -97,10 +97,12 @@ final class LostMetadata {
                 : "lacks the keys " + missing + ", whose creation";
         long committedEvent =
                 Objects.requireNonNull(missing.isEmpty() ? deleted.get(restored.get(0)) : required.get(missing.get(0)));
-        return Optional.of(NodeViolation.of(
+        return Optional.of(Anomaly.violation(
                 AnomalyKind.LOST_METADATA,
                 node,
-                List.of(committedEvent, newestEvent, event),
-                node + " has the key " + newest + ", but " + problem + " was committed before that key was written"));
+                node + " has the key " + newest + ", but " + problem + " was committed before that key was written",
+                committedEvent,
+                newestEvent,
+                event));
     }
 }

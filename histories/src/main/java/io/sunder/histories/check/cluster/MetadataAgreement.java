@@ -1,5 +1,6 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.event.FaultEffects.Effect;
@@ -8,7 +9,6 @@ import io.sunder.histories.history.event.MetadataDifference.Aspect;
 import io.sunder.histories.history.event.QuorumEvent.MetadataComparison;
 import io.sunder.histories.history.event.QuorumEvent.MetadataRecovery;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 record MetadataAgreement(ClusterTimeline cluster) {
     /** Reports the oldest difference of each broker and aspect as a finding, or as a reason for an unknown verdict. */
-    void check(long event, MetadataComparison comparison, Consumer<Finding> findings, Consumer<UnknownReason> unknown) {
+    void check(long event, MetadataComparison comparison, Consumer<Anomaly> findings, Consumer<UnknownReason> unknown) {
         if (wasMetadataLogDamaged()) {
             return;
         }
@@ -39,8 +39,8 @@ record MetadataAgreement(ClusterTimeline cluster) {
                             .ifPresentOrElse(
                                     doubt -> unknown.accept(
                                             new UnknownReason(UnknownReason.Kind.NOT_RECOVERED, text + "; " + doubt)),
-                                    () -> findings.accept(NodeViolation.of(
-                                            kind(difference), "broker-" + difference.broker(), List.of(event), text)));
+                                    () -> findings.accept(Anomaly.violation(
+                                            kind(difference), "broker-" + difference.broker(), text, event)));
                 });
     }
 

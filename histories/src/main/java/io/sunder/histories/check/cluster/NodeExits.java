@@ -1,18 +1,16 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.event.ExitCause;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
-import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,7 +30,7 @@ final class NodeExits {
     }
 
     /** Reports each exit as a finding, or as a reason for an unknown verdict. */
-    void check(List<RecordedFault> faults, Consumer<Finding> findings, Consumer<UnknownReason> unknown) {
+    void check(List<RecordedFault> faults, Consumer<Anomaly> findings, Consumer<UnknownReason> unknown) {
         for (Exit exit : exits) {
             List<RecordedFault> earlier = faults.stream()
                     .filter(fault -> fault.beginIndex() < exit.exitedEvent())
@@ -57,7 +55,8 @@ final class NodeExits {
                                         .map(fault -> "; fault " + fault.describe() + " may be the cause")
                                         .orElse("")));
             } else {
-                findings.accept(finding(exit, text, clause));
+                Ruling ruling = clause.map(Ruling::permitted).orElse(Ruling.FORBIDDEN);
+                findings.accept(Anomaly.of(AnomalyKind.NODE_EXIT, ruling, exit.name(), () -> text, exit.exitedEvent()));
             }
         }
     }
@@ -98,19 +97,5 @@ final class NodeExits {
 
     private static boolean endedBefore(RecordedFault fault, long event) {
         return fault.endIndex().orElse(Long.MAX_VALUE) < event;
-    }
-
-    private static Finding finding(Exit exit, String text, Optional<String> clause) {
-        return new Finding(
-                AnomalyKind.NODE_EXIT,
-                clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION,
-                new AnomalyExample(
-                        exit.name(),
-                        OptionalLong.empty(),
-                        Optional.empty(),
-                        List.of(exit.exitedEvent()),
-                        text,
-                        clause,
-                        List.of()));
     }
 }

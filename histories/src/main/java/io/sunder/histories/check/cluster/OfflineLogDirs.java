@@ -1,11 +1,11 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations;
 import io.sunder.histories.check.timeline.NodeIncarnations.OfflineLogDir;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Findings.Finding;
 import java.util.List;
 
 /**
@@ -16,15 +16,15 @@ final class OfflineLogDirs {
     private OfflineLogDirs() {}
 
     /** Returns a violation for each directory whose failure no fault explains. */
-    static List<Finding> check(NodeIncarnations incarnations, List<RecordedFault> faults) {
+    static List<Anomaly> check(NodeIncarnations incarnations, List<RecordedFault> faults) {
         return incarnations.offlineLogDirs().stream()
                 .filter(offline -> faults.stream().noneMatch(fault -> explains(fault, offline, incarnations)))
-                .map(offline -> NodeViolation.of(
+                .map(offline -> Anomaly.violation(
                         AnomalyKind.OFFLINE_LOG_DIR,
                         "broker-" + offline.broker(),
-                        List.of(offline.event()),
                         "broker-" + offline.broker() + " reported its log directory " + offline.name()
-                                + " as offline, although no fault had made its disk fail"))
+                                + " as offline, although no fault had made its disk fail",
+                        offline.event()))
                 .toList();
     }
 

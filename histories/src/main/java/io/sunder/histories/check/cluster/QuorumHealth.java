@@ -1,5 +1,6 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -13,7 +14,6 @@ import io.sunder.histories.history.event.QuorumEvent.MetadataRecovery;
 import io.sunder.histories.history.event.QuorumEvent.MetadataWrite;
 import io.sunder.histories.history.event.RecoveryReport.NodeStatus;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +28,10 @@ import java.util.function.Consumer;
  */
 final class QuorumHealth {
     private final HistoryIndex history;
-    private final Consumer<Finding> findings;
+    private final Consumer<Anomaly> findings;
     private final Consumer<UnknownReason> unknown;
 
-    QuorumHealth(HistoryIndex history, Consumer<Finding> findings, Consumer<UnknownReason> unknown) {
+    QuorumHealth(HistoryIndex history, Consumer<Anomaly> findings, Consumer<UnknownReason> unknown) {
         this.history = history;
         this.findings = findings;
         this.unknown = unknown;
@@ -67,11 +67,12 @@ final class QuorumHealth {
             } else if (event.getValue() instanceof LeaderVoterSet leader
                     && !logged.isEmpty()
                     && !leader.voters().equals(logged)) {
-                findings.accept(NodeViolation.of(
+                findings.accept(Anomaly.violation(
                         AnomalyKind.STALE_VOTERS,
                         "controller-" + leader.controller(),
-                        List.of(loggedEvent, event.getKey()),
-                        leader.describe() + ", although its log has the voters " + logged));
+                        leader.describe() + ", although its log has the voters " + logged,
+                        loggedEvent,
+                        event.getKey()));
             }
         }
     }
@@ -85,8 +86,8 @@ final class QuorumHealth {
         List<Integer> voters = List.of();
         long votersEvent = 0;
         Map<MetadataWrite, Long> invoked = new HashMap<>();
-        Map<Integer, Finding> found = new TreeMap<>();
-        Map<Integer, Finding> described = new TreeMap<>();
+        Map<Integer, Anomaly> found = new TreeMap<>();
+        Map<Integer, Anomaly> described = new TreeMap<>();
         for (Map.Entry<Long, QuorumEvent> event : events.entrySet()) {
             if (event.getValue() instanceof CommittedVoterSet committed) {
                 voters = committed.voters();
@@ -99,11 +100,12 @@ final class QuorumHealth {
                     && !voters.contains(leader.controller())) {
                 described.putIfAbsent(
                         leader.controller(),
-                        NodeViolation.of(
+                        Anomaly.violation(
                                 AnomalyKind.REMOVED_LEADER,
                                 "controller-" + leader.controller(),
-                                List.of(votersEvent, event.getKey()),
-                                leader.describe() + ", although its removal is committed"));
+                                leader.describe() + ", although its removal is committed",
+                                votersEvent,
+                                event.getKey()));
             } else if (event.getValue() instanceof MetadataWrite write
                     && !voters.isEmpty()
                     && !voters.contains(write.controller())) {
@@ -112,13 +114,15 @@ final class QuorumHealth {
                 } else if (invoked.containsKey(write)) {
                     found.putIfAbsent(
                             write.controller(),
-                            NodeViolation.of(
+                            Anomaly.violation(
                                     AnomalyKind.REMOVED_LEADER,
                                     "controller-" + write.controller(),
-                                    List.of(votersEvent, invoked.get(write), event.getKey()),
                                     "controller " + write.controller()
                                             + " acknowledged a write that was sent after the voters " + voters
-                                            + " had been committed"));
+                                            + " had been committed",
+                                    votersEvent,
+                                    invoked.get(write),
+                                    event.getKey()));
                 }
             }
         }
@@ -139,7 +143,7 @@ final class QuorumHealth {
             String text = name + " had not received a metadata write " + recovery.waitedMs() / 1000
                     + " s after it was acknowledged, although the nodes " + recovery.current() + " had";
             if (isStalled(node, recovery)) {
-                findings.accept(NodeViolation.of(AnomalyKind.STALLED_METADATA, name, List.of(event), text));
+                findings.accept(Anomaly.violation(AnomalyKind.STALLED_METADATA, name, text, event));
             } else if (!failedNodes.contains(node) && !hasExitedWithItsBroker(node)) {
                 unknown.accept(new UnknownReason(UnknownReason.Kind.NOT_RECOVERED, text));
             }

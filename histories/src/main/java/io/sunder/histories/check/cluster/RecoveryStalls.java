@@ -1,5 +1,6 @@
 package io.sunder.histories.check.cluster;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -9,14 +10,10 @@ import io.sunder.histories.history.event.RecoveryReport.NodeStatus;
 import io.sunder.histories.history.event.RecoveryReport.PartitionStatus;
 import io.sunder.histories.history.event.RecoveryReport.ReplicaStatus;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
-import io.sunder.histories.verdict.Findings.Finding;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.UnknownReason.Kind;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -40,7 +37,7 @@ record RecoveryStalls(
     static final long RETRY_MARGIN_MS = 10_000;
 
     /** Reports each unrecovered partition as a finding, or as a reason for an unknown verdict. */
-    void check(Consumer<Finding> findings, Consumer<UnknownReason> unknown) {
+    void check(Consumer<Anomaly> findings, Consumer<UnknownReason> unknown) {
         if (report.isStarting()) {
             List<Integer> starting = report.nodes().keySet().stream()
                     .filter(node -> report.nodes().get(node) == NodeStatus.STARTING)
@@ -164,19 +161,10 @@ record RecoveryStalls(
                 : ": the offline replicas " + offline(partition) + " stayed in the ISR";
     }
 
-    private Finding finding(PartitionStatus partition) {
+    private Anomaly finding(PartitionStatus partition) {
         String period = report.outage().isPresent() ? "of an outage" : "after the last heal";
-        return new Finding(
-                AnomalyKind.NO_PROGRESS,
-                AnomalyClass.VIOLATION,
-                new AnomalyExample(
-                        partition.name(),
-                        OptionalLong.empty(),
-                        Optional.empty(),
-                        List.of(reportEvent),
-                        partition.describe() + describeStall(partition) + " for " + idleMs(partition) / 1000 + " s "
-                                + period + ", while the controller and other replicas were served",
-                        Optional.empty(),
-                        List.of()));
+        String text = partition.describe() + describeStall(partition) + " for " + idleMs(partition) / 1000 + " s "
+                + period + ", while the controller and other replicas were served";
+        return Anomaly.violation(AnomalyKind.NO_PROGRESS, partition.name(), text, reportEvent);
     }
 }

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.external;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.AnomalyLocations;
-import io.sunder.histories.check.finding.FindingContext;
 import io.sunder.histories.check.index.ExternalLogs;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.ProducedBatch;
@@ -15,17 +15,11 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.OffsetRange;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Consecutive batches of one client with the same anomaly, and the explanation of their finding. */
 final class BatchRange {
@@ -83,22 +77,10 @@ final class BatchRange {
     }
 
     /** Returns the finding. {@code followed} is true if {@link #follow} has seen all messages of the run. */
-    Findings findings(boolean followed) {
+    Anomaly anomaly(boolean followed) {
         OffsetRange offsets = new OffsetRange(first.baseOffset(), last.batch().lastOffset());
         long count = offsets.last() - offsets.first() + 1;
-        List<String> context = new FindingContext(history)
-                .describe(
-                        first.partition(),
-                        first.firstAttempt().eventsBefore(),
-                        last.batch().acknowledgement().eventsBefore());
-        AnomalyExample example = new AnomalyExample(
-                first.partition(),
-                OptionalLong.of(offsets.first()),
-                Optional.empty(),
-                List.of(Math.max(0, first.acknowledgement().eventsBefore() - 1), log.event()),
-                explanation(offsets, followed),
-                anomaly.ruling().clause(),
-                context);
+
         long written = first.acknowledgement().timeNanos();
         long detected = history.times().time(log.event());
         Extent extent = new Extent(
@@ -111,16 +93,18 @@ final class BatchRange {
                 anomaly.kind().isAcknowledgedLoss()
                         ? AnomalyLocations.causesOfLoss(history, first.partition(), offsets, written, detected)
                         : List.of());
-        return new Findings(
-                anomaly.kind(),
-                anomaly.ruling().anomalyClass(),
-                anomaly.ruling().role(),
-                count,
-                Map.of(first.partition(), count),
-                context.stream().distinct().collect(Collectors.toMap(Function.identity(), any -> count)),
-                count,
-                List.of(example),
-                List.of(extent));
+        return Anomaly.of(
+                        anomaly.kind(),
+                        anomaly.ruling(),
+                        first.partition(),
+                        () -> explanation(offsets, followed),
+                        Math.max(0, first.acknowledgement().eventsBefore() - 1),
+                        log.event())
+                .at(offsets.first(), offsets.last())
+                .withContext(
+                        first.firstAttempt().eventsBefore(),
+                        last.batch().acknowledgement().eventsBefore())
+                .withExtent(extent);
     }
 
     private String explanation(OffsetRange offsets, boolean followed) {

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.external;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
@@ -21,7 +22,6 @@ import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientCoverage.Reason;
 import io.sunder.histories.verdict.ClientCoverage.Unchecked;
 import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.ArrayList;
@@ -107,24 +107,24 @@ public final class ExternalWrites {
         }
         boolean followed = summary.status() == TraceSummary.Status.COMPLETE
                 && summary.unparsed() + summary.unreadableConnections() == 0;
-        List<Findings> findings =
-                ranges.stream().map(range -> range.findings(followed)).toList();
-        List<Findings> losses = findings.stream()
+        List<Anomaly> findings =
+                ranges.stream().map(range -> range.anomaly(followed)).toList();
+        List<Anomaly> losses = findings.stream()
                 .filter(found -> found.kind().isAcknowledgedLoss())
                 .toList();
         checked.values().removeIf(count -> count == 0);
         ClientCoverage coverage = new ClientCoverage(
                 checked,
-                losses.stream().mapToLong(Findings::count).sum(),
-                losses.stream().findFirst().map(found -> found.examples().get(0).explanation()),
+                losses.stream().mapToLong(Anomaly::count).sum(),
+                losses.stream().findFirst().map(found -> found.text().get()),
                 unchecked(summary),
                 refused(),
                 missedFaults(),
                 history.header().flatMap(HistoryHeader::application).isPresent());
         findings.forEach(report::add);
         long forbidden = losses.stream()
-                .filter(found -> report.isViolation(found.anomalyClass()))
-                .mapToLong(Findings::count)
+                .filter(found -> report.isViolation(found.ruling().anomalyClass()))
+                .mapToLong(Anomaly::count)
                 .sum();
         report(coverage, forbidden, report);
         coverage.unchecked().stream()

@@ -57,11 +57,14 @@ public final class AnomalyLocations {
         this.partition = partition;
     }
 
-    void add(AnomalyEvidence evidence) {
-        List<Long> events = evidence.events();
-        offsets.add(evidence.offset());
-        lastOffsets.add(evidence.lastOffset());
-        values.add(evidence.value().orElse(NO_VALUE));
+    void add(Anomaly anomaly) {
+        List<Long> events = anomaly.events();
+        offsets.add(anomaly.offsets().map(OffsetRange::first).orElse(-1L).longValue());
+        lastOffsets.add(anomaly.offsets().map(OffsetRange::last).orElse(-1L).longValue());
+        values.add(anomaly.value()
+                .map(value -> value.id().orElse(NO_VALUE))
+                .orElse(NO_VALUE)
+                .longValue());
         firstEvents.add(events.isEmpty() ? 0L : Collections.min(events).longValue());
         lastEvents.add(events.isEmpty() ? 0L : Collections.max(events).longValue());
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Describes the faults and elections near a finding. This is for the reader of a report, and decides nothing. */
-public final class FindingContext {
+final class FindingContext {
     private static final long MARGIN_NANOS = 1_000_000_000L;
     private static final long MAX_LENGTH_NANOS = 10_000_000_000L;
     private static final int MAX_ENTRIES = 6;
@@ -16,13 +16,13 @@ public final class FindingContext {
     private final HistoryIndex history;
     private final List<RecordedFault> faults;
 
-    public FindingContext(HistoryIndex history) {
+    FindingContext(HistoryIndex history) {
         this.history = history;
         this.faults = history.faults().all();
     }
 
     /** Describes what happened between two events and shortly around them, for at most ten seconds from the first. */
-    public List<String> describe(String partition, long fromEvent, long toEvent) {
+    List<String> describe(String partition, long fromEvent, long toEvent) {
         long firstNanos = history.times().time(fromEvent);
         long fromNanos = firstNanos - MARGIN_NANOS;
         long toNanos = Math.min(history.times().time(toEvent), firstNanos + MAX_LENGTH_NANOS) + MARGIN_NANOS;

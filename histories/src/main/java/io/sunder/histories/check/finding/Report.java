@@ -12,6 +12,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.DurabilitySettings;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
@@ -26,9 +27,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -56,13 +57,15 @@ public final class Report {
         private final Map<String, Long> context = new HashMap<>();
         private final List<AnomalyExample> examples = new ArrayList<>();
         private final Map<String, AnomalyLocations> locations = new TreeMap<>();
+        private final List<Extent> ownExtents = new ArrayList<>();
     }
 
     private final HistoryIndex history;
+    private final FindingContext context;
     private final int maxExamples;
     private final Optional<Predicate<Finding>> filter;
     private final Map<Key, Cell> cells = new LinkedHashMap<>();
-    private final List<Findings> grouped = new ArrayList<>();
+
     private final List<Finding> matches = new ArrayList<>();
     private final List<UnknownReason> unknown = new ArrayList<>();
     private final List<Comparisons> comparisons = new ArrayList<>();
@@ -82,60 +85,59 @@ public final class Report {
      */
     public Report(HistoryIndex history, int maxExamples, Optional<Predicate<Finding>> filter) {
         this.history = history;
+        this.context = new FindingContext(history);
         this.maxExamples = maxExamples;
         this.filter = filter;
     }
 
-    /** Adds one finding in a partition. */
-    public void add(
-            AnomalyKind kind,
-            AnomalyClass anomalyClass,
-            Role role,
-            String partition,
-            Supplier<AnomalyExample> example,
-            Supplier<AnomalyEvidence> location) {
-        add(key(kind, anomalyClass, role, kind == AnomalyKind.NONMONOTONIC_POLL), partition, example, location);
-    }
-
-    /** Adds the loss of a record that the contract allows, and that the evidence proves. */
-    public void addAllowedLoss(
-            AnomalyKind kind,
-            Role role,
-            String partition,
-            Supplier<AnomalyExample> example,
-            Supplier<AnomalyEvidence> location) {
-        add(key(kind, AnomalyClass.ALLOWED, role, true), partition, example, location);
-    }
-
-    private void add(Key key, String partition, Supplier<AnomalyExample> example, Supplier<AnomalyEvidence> location) {
-        Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
-        cell.count++;
-        cell.byPartition.merge(partition, 1L, Long::sum);
-        boolean room = cell.examples.size() < maxExamples;
-        if (room || filter.isPresent() || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
-            AnomalyExample built = example.get();
-            cell.contextSampleSize++;
-            built.context().forEach(description -> cell.context.merge(description, 1L, Long::sum));
-            if (room) {
-                cell.examples.add(built);
-            }
-            keepIfMatching(new Finding(key.kind, key.anomalyClass, key.role, built));
+    /** Adds an anomaly. One that has its own extent is always kept as an example. */
+    public void add(Anomaly anomaly) {
+        if (anomaly.mark().consequence() && anomaly.role() == Role.NORMAL) {
+            return;
         }
-        if (key.anomalyClass != AnomalyClass.NOTE) {
+        AnomalyKind kind = anomaly.kind();
+        boolean forbiddenByDefault = kind == AnomalyKind.NONMONOTONIC_POLL
+                || (kind.isLoss() && !anomaly.mark().unproven());
+        Key key = key(kind, anomaly.ruling().anomalyClass(), anomaly.role(), forbiddenByDefault);
+        Cell cell = cells.computeIfAbsent(key, unused -> new Cell());
+        cell.count += anomaly.count();
+        cell.byPartition.merge(anomaly.place(), anomaly.count(), Long::sum);
+        boolean kept = anomaly.extent().isPresent() || cell.examples.size() < maxExamples;
+        if (kept || filter.isPresent() || cell.contextSampleSize < MAX_CONTEXT_SAMPLE) {
+            AnomalyExample example = example(anomaly);
+            cell.contextSampleSize += anomaly.count();
+            // Where a faulty step or an application's result is the subject, nearby faults are not summed up as causes.
+            if (anomaly.step().isEmpty() && !kind.concernsApplication()) {
+                example.context().forEach(description -> cell.context.merge(description, anomaly.count(), Long::sum));
+            }
+            if (kept) {
+                cell.examples.add(example);
+            }
+            keepIfMatching(new Finding(key.kind, key.anomalyClass, key.role, example));
+        }
+        if (anomaly.extent().isPresent()) {
+            cell.ownExtents.add(anomaly.extent().get());
+        } else if (key.anomalyClass != AnomalyClass.NOTE) {
             cell.locations
                     .computeIfAbsent(
-                            partition, name -> new AnomalyLocations(key.kind, key.anomalyClass, key.onlyRequired, name))
-                    .add(location.get());
+                            anomaly.place(),
+                            name -> new AnomalyLocations(key.kind, key.anomalyClass, key.onlyRequired, name))
+                    .add(anomaly);
         }
     }
 
-    /** Adds findings that their checker has grouped into extents. All examples are kept, and a loss must be proven. */
-    public void add(Findings found) {
-        Key key = key(
-                found.kind(), found.anomalyClass(), found.role(), found.kind().isLoss());
-        Findings classified = key.onlyRequired ? found.asOnlyRequired(key.kind) : found;
-        grouped.add(classified);
-        classified.each().forEach(this::keepIfMatching);
+    private AnomalyExample example(Anomaly anomaly) {
+        return new AnomalyExample(
+                anomaly.place(),
+                anomaly.offsets().map(range -> OptionalLong.of(range.first())).orElseGet(OptionalLong::empty),
+                anomaly.value().map(Anomaly.Value::text),
+                anomaly.events(),
+                anomaly.text().get(),
+                anomaly.ruling().clause(),
+                anomaly.window()
+                        .map(near -> context.describe(anomaly.place(), near.fromEvent(), near.toEvent()))
+                        .orElse(List.of()),
+                anomaly.step());
     }
 
     /**
@@ -240,7 +242,7 @@ public final class Report {
 
     /** Returns everything that was reported. */
     public CheckResult result() {
-        List<Findings> findings = new ArrayList<>(grouped);
+        List<Findings> findings = new ArrayList<>();
         cells.forEach((key, cell) -> findings.add(new Findings(
                 key.kind,
                 key.anomalyClass,
@@ -250,8 +252,10 @@ public final class Report {
                 cell.context,
                 cell.contextSampleSize,
                 cell.examples,
-                cell.locations.values().stream()
-                        .flatMap(locations -> locations.extents(history).stream())
+                Stream.concat(
+                                cell.ownExtents.stream(),
+                                cell.locations.values().stream()
+                                        .flatMap(locations -> locations.extents(history).stream()))
                         .toList(),
                 key.onlyRequired ? cell.byPartition : Map.of())));
         return new CheckResult(

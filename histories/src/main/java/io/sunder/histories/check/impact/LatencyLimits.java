@@ -1,24 +1,22 @@
 package io.sunder.histories.check.impact;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.impact.SendTotals.Part;
 import io.sunder.histories.check.index.FaultPeriods;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Percentile;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.FaultImpact;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -55,7 +53,7 @@ public final class LatencyLimits {
             long missing = part.recovery() ? 0 : sends.neverInvoked(rate);
             Optional<String> excess = excess(sends, 0, percentile, limitMs);
             if (excess.isPresent()) {
-                report.add(findings(history, part, excess.get()));
+                report.add(anomaly(history, part, excess.get()));
             } else if (sends.wasSuspended()) {
                 undecided(report, when(history, part) + "the harness was suspended");
             } else if (excess(sends, missing, percentile, limitMs).isPresent()) {
@@ -99,25 +97,15 @@ public final class LatencyLimits {
         return names.isEmpty() ? "without faults, " : (part.recovery() ? "after " : "during ") + names + ", ";
     }
 
-    private static Findings findings(HistoryIndex history, Part part, String text) {
+    private static Anomaly anomaly(HistoryIndex history, Part part, String text) {
         List<RecordedFault> faults = faults(history, part);
-        Optional<String> excuse = history.cluster().incarnations().outOfMemory();
-        return new Findings(
-                AnomalyKind.SLOW_SENDS,
-                excuse.isPresent() ? AnomalyClass.UNDECIDED : AnomalyClass.VIOLATION,
-                Findings.Role.BREACH,
-                1,
-                Map.of(SENDS, 1L),
-                Map.of(),
-                1,
-                List.of(new AnomalyExample(
-                        SENDS,
-                        OptionalLong.empty(),
-                        Optional.empty(),
-                        List.of(faults.isEmpty() ? 0 : faults.get(0).beginIndex()),
-                        when(history, part) + text,
-                        excuse,
-                        List.of())),
-                List.of());
+        long event = faults.isEmpty() ? 0 : faults.get(0).beginIndex();
+        Ruling ruling = history.cluster()
+                .incarnations()
+                .outOfMemory()
+                .map(Ruling::undecided)
+                .orElse(Ruling.FORBIDDEN);
+        return Anomaly.of(AnomalyKind.SLOW_SENDS, ruling, SENDS, () -> when(history, part) + text, event)
+                .aloneAt(history.times().time(event));
     }
 }

@@ -1,7 +1,8 @@
 package io.sunder.histories.check.invariant;
 
-import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+import static io.sunder.histories.check.invariant.FaultySteps.offsets;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -60,13 +61,13 @@ final class CommitInvariants {
     }
 
     /** Checks the claim of a leader in a known epoch. */
-    Optional<BrokenInvariant> ofLeader(LeaderTenure leadership, Claim claim) {
+    Optional<Anomaly> ofLeader(LeaderTenure leadership, Claim claim) {
         leadership.onCommitted(new Sighting(claim.offset, claim.response.sequence()));
         return isJustified(leadership, claim) ? Optional.empty() : ofIsr(leadership, claim);
     }
 
     /** Checks the claim of a follower, or of a broker whose role the request does not show. */
-    Optional<BrokenInvariant> ofReplica(TracedReplica replica, TraceMessage request, Claim claim) {
+    Optional<Anomaly> ofReplica(TracedReplica replica, TraceMessage request, Claim claim) {
         if (claim.offset <= partition.highWatermarkBound(replica, Integer.MAX_VALUE)) {
             return Optional.empty();
         }
@@ -78,7 +79,7 @@ final class CommitInvariants {
     }
 
     /** Checks an acknowledgement with acks=all. A Produce request has no leader epoch. */
-    Optional<BrokenInvariant> ofAcknowledgement(TracedReplica leader, TraceMessage request, Claim claim) {
+    Optional<Anomaly> ofAcknowledgement(TracedReplica leader, TraceMessage request, Claim claim) {
         List<LeaderTenure> possible = possibleLeaderships(leader, request);
         if (possible.size() != 1) {
             return ofAny(possible, claim);
@@ -87,7 +88,7 @@ final class CommitInvariants {
     }
 
     /** Checks a claim that any leadership of a broker since the request may justify. */
-    Optional<BrokenInvariant> ofPossibleLeaderships(TracedReplica leader, TraceMessage request, Claim claim) {
+    Optional<Anomaly> ofPossibleLeaderships(TracedReplica leader, TraceMessage request, Claim claim) {
         return ofAny(possibleLeaderships(leader, request), claim);
     }
 
@@ -104,7 +105,7 @@ final class CommitInvariants {
                 .toList();
     }
 
-    private Optional<BrokenInvariant> ofAny(List<LeaderTenure> possible, Claim claim) {
+    private Optional<Anomaly> ofAny(List<LeaderTenure> possible, Claim claim) {
         return possible.isEmpty() || possible.stream().anyMatch(own -> isJustified(own, claim))
                 ? Optional.empty()
                 : ofIsr(possible.get(possible.size() - 1), claim);
@@ -115,10 +116,10 @@ final class CommitInvariants {
                 || claim.offset <= partition.inheritedOffset(leadership);
     }
 
-    private Optional<BrokenInvariant> ofIsr(LeaderTenure leadership, Claim claim) {
+    private Optional<Anomaly> ofIsr(LeaderTenure leadership, Claim claim) {
         for (int member : leadership.isr()) {
             if (member != leadership.leader().id() && leadership.acknowledgedOffset(member) < claim.offset) {
-                Optional<BrokenInvariant> broken = ofMember(leadership, member, claim, "lacked %s");
+                Optional<Anomaly> broken = ofMember(leadership, member, claim, "lacked %s");
                 if (broken.isPresent()) {
                     return broken;
                 }
@@ -140,7 +141,7 @@ final class CommitInvariants {
      *
      * @param current the leadership in which the replica sent the message, as the leader or as a follower
      */
-    Optional<BrokenInvariant> ofUnconfirmed(TracedReplica replica, LeaderTenure current, TraceMessage message) {
+    Optional<Anomaly> ofUnconfirmed(TracedReplica replica, LeaderTenure current, TraceMessage message) {
         int member = replica.id();
         Unconfirmed claim = unconfirmed.get(member);
         if (claim != null
@@ -161,7 +162,7 @@ final class CommitInvariants {
                 && earlier.leadership.acknowledgedOffset(member) < earlier.claim.offset;
     }
 
-    private Optional<BrokenInvariant> ofMember(LeaderTenure leadership, int member, Claim claim, String lacks) {
+    private Optional<Anomaly> ofMember(LeaderTenure leadership, int member, Claim claim, String lacks) {
         TracedReplica replica = partition.replica(member);
         long commonOffset = replica.log().commonEndOffset(leadership.log());
         if (commonOffset >= claim.offset) {
@@ -175,7 +176,7 @@ final class CommitInvariants {
         String diverged = stale.isEmpty() && replica.lastFetch().offset() >= claim.offset
                 ? "; its fetch at offset " + replica.lastFetch().offset() + " came from a diverged log"
                 : "";
-        BrokenInvariant broken = BrokenInvariant.at(
+        Anomaly broken = FaultySteps.at(
                         claim.response,
                         AnomalyKind.PREMATURE_COMMIT,
                         partition,
@@ -184,9 +185,9 @@ final class CommitInvariants {
                         replica.lastFetch().sequence(),
                         stale.map(own -> own.accepted(member).sequence()).orElse(-1L),
                         stale.map(own -> leadership.election().sequence()).orElse(-1L))
-                .on(commonOffset, claim.offset);
+                .at(commonOffset, claim.offset - 1);
         // The leader goes on to commit everything that the stale fetch covers.
-        return Optional.of(stale.map(own -> broken.on(commonOffset, own.acknowledgedOffset(member))
+        return Optional.of(stale.map(own -> broken.at(commonOffset, own.acknowledgedOffset(member) - 1)
                         .by(
                                 Mechanism.MISSED_EPOCH,
                                 "; the leader had missed epoch " + (own.lastEpoch() + 1)
@@ -198,7 +199,7 @@ final class CommitInvariants {
      * Checks a follower that fetches again after a diverging epoch. Replica reads bypass the links, so only the history
      * shows the high watermark that it had in between. An earlier read may precede a permitted loss of records.
      */
-    Optional<BrokenInvariant> ofReplicaReads(TracedReplica follower, LeaderTenure leadership, TraceMessage request) {
+    Optional<Anomaly> ofReplicaReads(TracedReplica follower, LeaderTenure leadership, TraceMessage request) {
         return follower.pendingDivergence()
                 .filter(divergence -> !partition.mayHaveLostData(follower, request))
                 .map(divergence -> new Claim(
@@ -217,12 +218,12 @@ final class CommitInvariants {
     }
 
     /** A follower takes its high watermark only from a response that its log matches (KIP-595, KAFKA-14704). */
-    private Optional<BrokenInvariant> ofFollower(TracedReplica follower, LeaderTenure leadership, Claim claim) {
+    private Optional<Anomaly> ofFollower(TracedReplica follower, LeaderTenure leadership, Claim claim) {
         long commonOffset = follower.log().commonEndOffset(leadership.log());
         if (commonOffset >= claim.offset || follower.log().endOffsetUpTo(Integer.MAX_VALUE) < claim.offset) {
             return Optional.empty();
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         claim.response,
                         AnomalyKind.PREMATURE_COMMIT,
                         partition,
@@ -230,11 +231,11 @@ final class CommitInvariants {
                                 + offsets(commonOffset, claim.offset) + ", which leader "
                                 + leadership.leader().id() + " does not have",
                         follower.lastFetch().sequence())
-                .on(commonOffset, claim.offset));
+                .at(commonOffset, claim.offset - 1));
     }
 
     /** An acknowledgement with acks=all needs {@code min.insync.replicas} copies ({@code TopicConfig}; KIP-966). */
-    private Optional<BrokenInvariant> ofCopies(LeaderTenure leadership, TraceMessage request, Claim claim) {
+    private Optional<Anomaly> ofCopies(LeaderTenure leadership, TraceMessage request, Claim claim) {
         int required = Math.min(
                 partition.minReplicas(),
                 partition.run().lowestMinIsr(partition.name(), request.eventsBefore(), claim.response.eventsBefore()));
@@ -246,7 +247,7 @@ final class CommitInvariants {
         if (copies >= required || claim.offset <= partition.inheritedOffset(leadership)) {
             return Optional.empty();
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         claim.response,
                         AnomalyKind.UNDER_REPLICATED_ACK,
                         partition,
@@ -254,14 +255,14 @@ final class CommitInvariants {
                                 + (copies == 1 ? " replica" : " replicas") + " had it and min.insync.replicas is "
                                 + required,
                         claim.response.request())
-                .on(claim.offset - 1, claim.offset));
+                .at(claim.offset - 1, claim.offset - 1));
     }
 
     /** A new leader returns no end offset until its high watermark has reached the start of its epoch (KIP-207). */
-    Optional<BrokenInvariant> ofEndOffset(LeaderTenure leadership, TraceMessage response, long endOffset) {
+    Optional<Anomaly> ofEndOffset(LeaderTenure leadership, TraceMessage response, long endOffset) {
         return committedBefore(leadership)
                 .filter(commit -> endOffset < commit.offset())
-                .map(commit -> BrokenInvariant.at(
+                .map(commit -> FaultySteps.at(
                                 response,
                                 AnomalyKind.PREMATURE_END_OFFSET,
                                 partition,
@@ -271,7 +272,7 @@ final class CommitInvariants {
                                         + commit.offset() + ", which an earlier leader had committed",
                                 commit.sequence(),
                                 leadership.election().sequence())
-                        .on(endOffset, commit.offset())
+                        .at(endOffset, commit.offset() - 1)
                         .by(
                                 leadership.permittedOffset() >= commit.offset()
                                         ? Mechanism.HIGH_WATERMARK_CAUGHT_UP
@@ -280,13 +281,13 @@ final class CommitInvariants {
     }
 
     /** An offset up to the log end offset is not out of range, unless it was deleted (KIP-392). */
-    Optional<BrokenInvariant> ofOutOfRange(LeaderTenure leadership, TraceMessage response, long fetchOffset) {
+    Optional<Anomaly> ofOutOfRange(LeaderTenure leadership, TraceMessage response, long fetchOffset) {
         return committedBefore(leadership)
                 .filter(commit -> 0 <= fetchOffset && fetchOffset <= commit.offset())
                 .filter(commit ->
                         leadership.log().commonEndOffset(commit.leadership().log()) >= commit.offset()
                                 && !partition.mayHaveLostData(leadership.leader(), response))
-                .map(commit -> BrokenInvariant.at(
+                .map(commit -> FaultySteps.at(
                         response,
                         AnomalyKind.PREMATURE_END_OFFSET,
                         partition,

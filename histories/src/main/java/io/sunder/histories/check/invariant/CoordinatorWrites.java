@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.CommitInvariants.Claim;
 import io.sunder.histories.check.invariant.CommitInvariants.Kind;
 import io.sunder.histories.trace.TraceMessage;
@@ -40,7 +41,7 @@ final class CoordinatorWrites {
     }
 
     /** Checks a successful response. */
-    Optional<BrokenInvariant> ofAcknowledgement(TraceMessage request, TraceMessage response) {
+    Optional<Anomaly> ofAcknowledgement(TraceMessage request, TraceMessage response) {
         Write write = pending.remove(response.connection());
         List<LeaderTenure> all = partition.leaderships();
         if (write == null || write.request != request.sequence() || !all.contains(write.leadership)) {

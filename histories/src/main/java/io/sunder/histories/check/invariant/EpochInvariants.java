@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.trace.EpochEndApi;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.MetadataChange;
@@ -26,18 +27,18 @@ final class EpochInvariants {
     }
 
     /** The controller raises the leader epoch with every change of the leader (KIP-101). */
-    Optional<BrokenInvariant> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
+    Optional<Anomaly> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
         return state.leader() < 0
                 ? Optional.empty()
                 : ofLeader(change, state.leader(), state.leaderEpoch(), "was elected as the leader of");
     }
 
     /** Checks an entry that only the leader of an epoch can cause. */
-    Optional<BrokenInvariant> ofLeader(TraceEntry entry, int broker, int epoch, String action) {
+    Optional<Anomaly> ofLeader(TraceEntry entry, int broker, int epoch, String action) {
         return partition
                 .leadership(epoch)
                 .filter(leadership -> leadership.leader().id() != broker)
-                .map(leadership -> BrokenInvariant.at(
+                .map(leadership -> FaultySteps.at(
                         entry,
                         AnomalyKind.DUAL_LEADERSHIP,
                         partition,
@@ -47,12 +48,12 @@ final class EpochInvariants {
     }
 
     /** A broker rejects a follower's fetch from an earlier epoch than its own with FENCED_LEADER_EPOCH (KIP-320). */
-    Optional<BrokenInvariant> ofServedFetch(TraceMessage request, TraceMessage response, int follower, int epoch) {
+    Optional<Anomaly> ofServedFetch(TraceMessage request, TraceMessage response, int follower, int epoch) {
         TracedReplica server = partition.replica(response.fromNode());
         if (server.knownEpoch() <= epoch || server.knownEpochSequence() > request.sequence()) {
             return ofLeader(response, server.id(), epoch, "served a follower of");
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                 response,
                 AnomalyKind.UNFENCED_FETCH,
                 partition,
@@ -66,7 +67,7 @@ final class EpochInvariants {
      * A leader returns the largest epoch in its own log that is not above the requested one (KIP-279). This holds only
      * without deletions: for an epoch whose records were all deleted, it returns its log start offset.
      */
-    Optional<BrokenInvariant> ofEpochEnd(LeaderTenure leadership, TraceMessage response, int epoch, long endOffset) {
+    Optional<Anomaly> ofEpochEnd(LeaderTenure leadership, TraceMessage response, int epoch, long endOffset) {
         if (endOffset <= leadership.log().endOffset(epoch)) {
             return Optional.empty();
         }
@@ -78,7 +79,7 @@ final class EpochInvariants {
     }
 
     /** A leader knows the end of every earlier epoch, because it records the start of its own (KAFKA-7415). */
-    Optional<BrokenInvariant> ofUndefinedEnd(LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
+    Optional<Anomaly> ofUndefinedEnd(LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
         if (query.leaderEpoch() < 0 || query.leaderEpoch() > query.currentLeaderEpoch()) {
             return Optional.empty();
         }
@@ -89,8 +90,8 @@ final class EpochInvariants {
                         + " ends, although it leads epoch " + query.currentLeaderEpoch());
     }
 
-    private Optional<BrokenInvariant> wrongEpochEnd(LeaderTenure leadership, TraceMessage response, String problem) {
-        return Optional.of(BrokenInvariant.at(
+    private Optional<Anomaly> wrongEpochEnd(LeaderTenure leadership, TraceMessage response, String problem) {
+        return Optional.of(FaultySteps.at(
                 response,
                 AnomalyKind.WRONG_EPOCH_END,
                 partition,
@@ -113,7 +114,7 @@ final class EpochInvariants {
      * After a diverging epoch, a follower fetches from a lower offset or with a lower last epoch (KIP-595,
      * KAFKA-10706). A further request on the connection proves that it has received the response.
      */
-    Optional<BrokenInvariant> ofFetch(int follower, TraceMessage request, FetchApi.Position position) {
+    Optional<Anomaly> ofFetch(int follower, TraceMessage request, FetchApi.Position position) {
         Repetition earlier = repetitions.get(follower);
         if (earlier == null || earlier.connection != request.connection() || !earlier.position.equals(position)) {
             repetitions.remove(follower);
@@ -122,7 +123,7 @@ final class EpochInvariants {
         if (earlier.count + request.folded() <= MAX_EQUAL_DIVERGENCES) {
             return Optional.empty();
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                 request,
                 AnomalyKind.MISSED_TRUNCATION,
                 partition,

@@ -1,6 +1,6 @@
 package io.sunder.histories.check.invariant;
 
-import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -12,16 +12,12 @@ import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.Findings;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.UnknownReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -66,7 +62,9 @@ public final class InvariantCheck {
                 .filter(found -> found.kind() == AnomalyKind.UNAVAILABLE)
                 .flatMap(found -> found.byPartition().keySet().stream())
                 .collect(Collectors.toSet());
-        monitor.violations(unavailable).forEach(broken -> report.add(findings(run.history(), broken)));
+        monitor.violations(unavailable)
+                .forEach(broken ->
+                        report.add(broken.aloneAt(broken.step().orElseThrow().timeNanos())));
     }
 
     /** A history that was cut between lines seems intact, but a run that completes its trace records the checksum. */
@@ -134,43 +132,12 @@ public final class InvariantCheck {
     }
 
     private static Optional<String> lastingDamage(TraceMonitor monitor) {
-        List<BrokenInvariant> damage = monitor.lastingDamage();
+        List<Anomaly> damage = monitor.lastingDamage();
         return damage.stream()
                 .findFirst()
                 .map(first -> "the check of "
-                        + damage.stream().map(BrokenInvariant::partition).collect(Collectors.joining(", "))
+                        + damage.stream().map(Anomaly::place).collect(Collectors.joining(", "))
                         + " did not resume after the violation at "
-                        + Extent.seconds(first.step().timeNanos()));
-    }
-
-    private static Findings findings(HistoryIndex history, BrokenInvariant broken) {
-        return new Findings(
-                broken.kind(),
-                AnomalyClass.VIOLATION,
-                Findings.Role.BREACH,
-                1,
-                Map.of(broken.partition(), 1L),
-                Map.of(),
-                1,
-                List.of(example(history, broken)),
-                List.of(extent(broken)));
-    }
-
-    private static AnomalyExample example(HistoryIndex history, BrokenInvariant found) {
-        long event = Math.max(0, found.eventsBefore() - 1);
-        return new AnomalyExample(
-                found.partition(),
-                found.offsets().map(range -> OptionalLong.of(range.first())).orElseGet(OptionalLong::empty),
-                Optional.empty(),
-                List.of(event),
-                found.explanation(),
-                Optional.empty(),
-                new FindingContext(history).describe(found.partition(), event, event),
-                Optional.of(found.step()));
-    }
-
-    private static Extent extent(BrokenInvariant found) {
-        long nanos = found.step().timeNanos();
-        return new Extent(found.partition(), 1, found.offsets().stream().toList(), nanos, nanos, nanos, List.of());
+                        + Extent.seconds(first.step().orElseThrow().timeNanos()));
     }
 }

@@ -1,8 +1,9 @@
 package io.sunder.histories.check.invariant;
 
-import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+import static io.sunder.histories.check.invariant.FaultySteps.offsets;
 import static io.sunder.histories.check.invariant.TracedPartition.joiners;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.RunFacts.Registration;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
 import io.sunder.histories.trace.AlterPartitionApi.Proposal;
@@ -41,7 +42,7 @@ final class IsrInvariants {
     }
 
     /** A join under the registration of an earlier incarnation, which had this epoch. */
-    private record UnregisteredJoin(BrokenInvariant step, long brokerEpoch) {}
+    private record UnregisteredJoin(Anomaly step, long brokerEpoch) {}
 
     private final TracedPartition partition;
     private final Map<Integer, Nomination> latestNominations = new HashMap<>();
@@ -105,14 +106,14 @@ final class IsrInvariants {
     }
 
     /** Checks a state before the partition applies it, at the first entry that shows it. */
-    Optional<BrokenInvariant> ofState(TraceEntry entry, List<Integer> isr) {
+    Optional<Anomaly> ofState(TraceEntry entry, List<Integer> isr) {
         watchProposal();
         unregisteredJoins.keySet().retainAll(isr);
         partition.latest().stream()
                 .flatMap(leadership -> joiners(leadership.isr(), isr))
                 .forEach(
                         member -> ofRegistration(entry, member).ifPresent(join -> unregisteredJoins.put(member, join)));
-        Optional<BrokenInvariant> broken = partition.latest().stream()
+        Optional<Anomaly> broken = partition.latest().stream()
                 .flatMap(leadership -> joiners(leadership.isr(), isr)
                         .flatMap(member -> ofIncarnation(leadership, entry, member)
                                 .or(() -> ofPrefix(leadership, entry, member))
@@ -128,7 +129,7 @@ final class IsrInvariants {
      * (KAFKA-7128). From the proposal on, the high watermark waits for it (KIP-497;
      * {@code LeaderCandidateCompletenessProperty} in the TLA+ specification of KIP-966).
      */
-    private Optional<BrokenInvariant> ofPrefix(LeaderTenure leadership, TraceEntry entry, int member) {
+    private Optional<Anomaly> ofPrefix(LeaderTenure leadership, TraceEntry entry, int member) {
         Commit commit = partition.committed(leadership);
         TracedReplica replica = partition.replica(member);
         long commonOffset = replica.log().commonEndOffset(commit.leadership().log());
@@ -138,7 +139,7 @@ final class IsrInvariants {
         String author =
                 proposalOf(member).isPresent() ? "broker " + leadership.leader().id() : "the controller";
         String diverged = replica.lastFetch().offset() > commonOffset ? ", because its log had diverged" : "";
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         proposalOf(member).orElse(entry),
                         AnomalyKind.PREMATURE_ISR_JOIN,
                         partition,
@@ -148,16 +149,16 @@ final class IsrInvariants {
                         entry.sequence(),
                         commit.sequence(),
                         replica.lastFetch().sequence())
-                .on(commonOffset, commit.offset()));
+                .at(commonOffset, commit.offset() - 1));
     }
 
     /**
      * The same rule, by the member's fetches instead of its log: the leader was wrong even if the missing records have
      * arrived before the controller commits the join.
      */
-    private Optional<BrokenInvariant> ofFetches(LeaderTenure leadership, TraceEntry entry, int member) {
+    private Optional<Anomaly> ofFetches(LeaderTenure leadership, TraceEntry entry, int member) {
         return Optional.ofNullable(overtaken.get(member))
-                .map(found -> BrokenInvariant.at(
+                .map(found -> FaultySteps.at(
                                 proposalOf(member).orElse(entry),
                                 AnomalyKind.PREMATURE_ISR_JOIN,
                                 partition,
@@ -167,11 +168,11 @@ final class IsrInvariants {
                                         + " while the request was pending",
                                 entry.sequence(),
                                 found.commit.sequence())
-                        .on(found.fetchOffset, found.commit.offset()));
+                        .at(found.fetchOffset, found.commit.offset() - 1));
     }
 
     /** The fetches of an earlier incarnation do not qualify a broker, which may have lost its disk (KIP-903). */
-    private Optional<BrokenInvariant> ofIncarnation(LeaderTenure leadership, TraceEntry entry, int member) {
+    private Optional<Anomaly> ofIncarnation(LeaderTenure leadership, TraceEntry entry, int member) {
         long required = Math.min(
                 leadership.acknowledgedOffset(member),
                 partition.committed(leadership).offset());
@@ -189,7 +190,7 @@ final class IsrInvariants {
      * join is harmless if it registers in time, since it has the records. It is a violation once the partition needs a
      * leader and has none. Must follow {@link #ofState}.
      */
-    Optional<BrokenInvariant> ofLeader(int leader) {
+    Optional<Anomaly> ofLeader(int leader) {
         unregisteredJoins
                 .entrySet()
                 .removeIf(join -> partition
@@ -200,7 +201,7 @@ final class IsrInvariants {
         if (leader >= 0) {
             return Optional.empty();
         }
-        Optional<BrokenInvariant> first =
+        Optional<Anomaly> first =
                 unregisteredJoins.values().stream().map(UnregisteredJoin::step).findFirst();
         unregisteredJoins.clear();
         return first;
@@ -218,7 +219,7 @@ final class IsrInvariants {
                 .filter(broker ->
                         partition.run().hasRestarted(member, broker.eventsBefore(), nomination.message.eventsBefore()))
                 .map(broker -> new UnregisteredJoin(
-                        BrokenInvariant.at(
+                        FaultySteps.at(
                                 entry,
                                 AnomalyKind.UNREGISTERED_ISR_JOIN,
                                 partition,
@@ -231,7 +232,7 @@ final class IsrInvariants {
     }
 
     /** A fenced broker, or one that shuts down, does not join (KIP-841). Only the metadata log gives that order. */
-    Optional<BrokenInvariant> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
+    Optional<Anomaly> ofLoggedState(MetadataChange change, MetadataChange.Partition state) {
         return joiners(partition.logged().isr(), state.isr())
                 .flatMap(member -> partition.run().registration(member).stream())
                 .filter(broker -> broker.state().status() != Status.ACTIVE)
@@ -247,14 +248,14 @@ final class IsrInvariants {
      * Within a leader epoch, only a request adds a member. It must be based on the state that it replaces (KIP-497),
      * and on the member's current registration (KIP-903). Must be called before the partition applies the record.
      */
-    Optional<BrokenInvariant> ofStaleRequest(MetadataChange change, MetadataChange.Partition state) {
+    Optional<Anomaly> ofStaleRequest(MetadataChange change, MetadataChange.Partition state) {
         MetadataChange.Partition before = partition.logged();
         return joiners(before.isr(), state.isr())
                 .filter(member -> state.leaderEpoch() == before.leaderEpoch())
                 .flatMap(member -> Optional.ofNullable(latestNominations.get(member))
                         .filter(latest -> latest.leaderEpoch == before.leaderEpoch())
                         .flatMap(latest -> staleness(latest, member, before.partitionEpoch())
-                                .map(reason -> BrokenInvariant.at(
+                                .map(reason -> FaultySteps.at(
                                         change,
                                         AnomalyKind.INELIGIBLE_ISR_JOIN,
                                         partition,
@@ -277,8 +278,8 @@ final class IsrInvariants {
                 .map(current -> "had its broker epoch " + latest.brokerEpoch + " instead of " + current);
     }
 
-    private BrokenInvariant ineligible(TraceEntry entry, int member, Registration broker, String reason) {
-        return BrokenInvariant.at(
+    private Anomaly ineligible(TraceEntry entry, int member, Registration broker, String reason) {
+        return FaultySteps.at(
                 entry,
                 AnomalyKind.INELIGIBLE_ISR_JOIN,
                 partition,

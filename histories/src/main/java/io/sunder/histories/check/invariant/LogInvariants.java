@@ -1,7 +1,8 @@
 package io.sunder.histories.check.invariant;
 
-import static io.sunder.histories.check.invariant.BrokenInvariant.offsets;
+import static io.sunder.histories.check.invariant.FaultySteps.offsets;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
 import io.sunder.histories.check.invariant.TracedReplica.Divergence;
 import io.sunder.histories.trace.FetchApi;
@@ -26,7 +27,7 @@ final class LogInvariants {
      * Checks a leader that has started to serve. It has all committed records ({@code LeaderCompletenessProperty} in
      * the TLA+ specification of KIP-966), unless the contract permits its election to lose some.
      */
-    Optional<BrokenInvariant> ofLeader(LeaderTenure leadership, TraceMessage response) {
+    Optional<Anomaly> ofLeader(LeaderTenure leadership, TraceMessage response) {
         Optional<LeaderTenure> predecessor = partition.predecessor(leadership);
         if (predecessor.isEmpty()) {
             return Optional.empty();
@@ -51,7 +52,7 @@ final class LogInvariants {
                     response.sequence()));
         }
         String origin = lostData ? " after it had lost data" : leadership.isClean() ? "" : " from outside the ISR";
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         leadership.election(),
                         AnomalyKind.INCOMPLETE_LEADER,
                         partition,
@@ -60,11 +61,11 @@ final class LogInvariants {
                                 + offsets(commonOffset, commit.offset()),
                         commit.sequence(),
                         response.sequence())
-                .on(commonOffset, commit.offset()));
+                .at(commonOffset, commit.offset() - 1));
     }
 
     /** A follower truncates only what its leader does not have, so never a committed record (KIP-101, KIP-279). */
-    Optional<BrokenInvariant> ofLatestFetch(
+    Optional<Anomaly> ofLatestFetch(
             LeaderTenure leadership, TracedReplica follower, TraceMessage request, FetchApi.Position position) {
         Commit held = partition.held(follower, leadership);
         if (Math.max(position.fetchOffset(), partition.lineageLogStart()) >= held.offset()
@@ -85,7 +86,7 @@ final class LogInvariants {
      * Checks a response to the latest request of a follower that ends its log at an offset. If the follower has
      * committed records beyond it, the leader has lost them.
      */
-    Optional<BrokenInvariant> ofDivergence(
+    Optional<Anomaly> ofDivergence(
             LeaderTenure leadership, TracedReplica follower, TraceMessage response, int epoch, long endOffset) {
         Commit held = partition.held(follower, leadership);
         if (endOffset >= held.offset()
@@ -102,7 +103,7 @@ final class LogInvariants {
      * Finds the cause of a response that shows that a leader has lost its own epoch. Only a truncation removes an
      * epoch, and a late response to its last fetch as a follower causes one (KAFKA-13207).
      */
-    Optional<BrokenInvariant> ofLostEpoch(LeaderTenure leadership, TraceMessage response, int epoch) {
+    Optional<Anomaly> ofLostEpoch(LeaderTenure leadership, TraceMessage response, int epoch) {
         TracedReplica leader = leadership.leader();
         Commit held = partition.held(leader, leadership);
         return leader.pendingDivergence()
@@ -111,10 +112,10 @@ final class LogInvariants {
                         truncation(response, leader, late.endOffset(), held, epoch, AS_LEADER, response.request()));
     }
 
-    private BrokenInvariant truncation(
+    private Anomaly truncation(
             TraceEntry step, TracedReplica replica, long offset, Commit held, int epoch, String how, long evidence) {
         Optional<Divergence> instruction = replica.divergenceAt(offset);
-        BrokenInvariant broken = BrokenInvariant.at(
+        Anomaly broken = FaultySteps.at(
                         step,
                         AnomalyKind.UNSAFE_TRUNCATION,
                         partition,
@@ -123,7 +124,7 @@ final class LogInvariants {
                         held.sequence(),
                         evidence,
                         instruction.map(Divergence::sequence).orElse(-1L))
-                .on(offset, held.offset());
+                .at(offset, held.offset() - 1);
         // In the epoch of such a response, the records that it removes were not committed yet.
         return instruction
                 .filter(response -> response.leaderEpoch() < held.leadership().firstEpoch())
@@ -142,7 +143,7 @@ final class LogInvariants {
      * them. A follower with an empty log starts again at a batch that begins before its fetch offset
      * ({@code Partition.appendRecordsToFollowerOrFutureReplica}).
      */
-    Optional<BrokenInvariant> ofAcceptedFetch(
+    Optional<Anomaly> ofAcceptedFetch(
             LeaderTenure leadership,
             TracedReplica follower,
             TraceMessage request,
@@ -158,7 +159,7 @@ final class LogInvariants {
         if (commonOffset >= fetchOffset) {
             return Optional.empty();
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         request,
                         AnomalyKind.MISSED_TRUNCATION,
                         partition,
@@ -168,6 +169,6 @@ final class LogInvariants {
                                 + leadership.leader().id(),
                         response.sequence(),
                         leadership.election().sequence())
-                .on(commonOffset, fetchOffset));
+                .at(commonOffset, fetchOffset - 1));
     }
 }

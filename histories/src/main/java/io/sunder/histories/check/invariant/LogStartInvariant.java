@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -29,7 +30,7 @@ final class LogStartInvariant {
     }
 
     /** Checks the latest fetch of a follower against its previous one. */
-    Optional<BrokenInvariant> ofLatestFetch(TracedReplica follower, TraceMessage request, FetchApi.Position position) {
+    Optional<Anomaly> ofLatestFetch(TracedReplica follower, TraceMessage request, FetchApi.Position position) {
         long offset = position.logStartOffset();
         if (offset < 0) {
             return Optional.empty();
@@ -42,14 +43,14 @@ final class LogStartInvariant {
         if (previous.offset <= offset || rebuilt || mayHaveReplacedLog(follower, request, position)) {
             return Optional.empty();
         }
-        return Optional.of(BrokenInvariant.at(
+        return Optional.of(FaultySteps.at(
                         request,
                         AnomalyKind.LOG_START_REGRESSION,
                         partition,
                         "the log start offset of " + partition.name() + " on broker " + follower.id() + " fell from "
                                 + previous.offset + " to " + offset + " without a crash",
                         previous.request.sequence())
-                .on(offset, previous.offset));
+                .at(offset, previous.offset - 1));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.CommitInvariants.Claim;
 import io.sunder.histories.check.invariant.CommitInvariants.Kind;
 import io.sunder.histories.check.invariant.TracedReplica.Divergence;
@@ -72,12 +73,12 @@ final class PartitionMonitor {
     }
 
     /** Returns the violations, given the partitions that have exceeded the scenario's limit on unavailability. */
-    Stream<BrokenInvariant> violations(Set<String> unavailable) {
+    Stream<Anomaly> violations(Set<String> unavailable) {
         return Stream.concat(earlier.stream(), Stream.of(this)).flatMap(each -> each.violations.all(unavailable));
     }
 
     /** Returns the violation after which the check has not resumed. */
-    Optional<BrokenInvariant> damage() {
+    Optional<Anomaly> damage() {
         return violations.damage();
     }
 
@@ -100,15 +101,15 @@ final class PartitionMonitor {
         earlier.forEach(monitor -> monitor.partition.onLogStart(broker, offset));
     }
 
-    private void reportUnlessDeleted(Optional<BrokenInvariant> found) {
+    private void reportUnlessDeleted(Optional<Anomaly> found) {
         report(found, violations::addUnlessDeleted);
     }
 
-    private void report(Optional<BrokenInvariant> found) {
+    private void report(Optional<Anomaly> found) {
         report(found, violations::add);
     }
 
-    private void report(Optional<BrokenInvariant> found, Consumer<BrokenInvariant> add) {
+    private void report(Optional<Anomaly> found, Consumer<Anomaly> add) {
         if (found.isPresent()) {
             if (damage().isEmpty()) {
                 recovery.onViolation();
@@ -167,7 +168,7 @@ final class PartitionMonitor {
         follower.onEpochShown(epoch, request.sequence());
         if (follower.isLatest(request, epoch)) {
             report(leadership.flatMap(current -> commits.ofReplicaReads(follower, current, request)));
-            Optional<BrokenInvariant> truncated =
+            Optional<Anomaly> truncated =
                     leadership.flatMap(current -> logs.ofLatestFetch(current, follower, request, position));
             partition.onLatestFetch(follower, request, position);
             isr.onLatestFetch(request, fetch);
@@ -289,8 +290,7 @@ final class PartitionMonitor {
         }
     }
 
-    private Optional<BrokenInvariant> ofUndefinedEnd(
-            LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
+    private Optional<Anomaly> ofUndefinedEnd(LeaderTenure leadership, TraceMessage response, EpochEndApi.Query query) {
         return epochs.ofUndefinedEnd(leadership, response, query)
                 .map(wrong -> logs.ofLostEpoch(leadership, response, query.currentLeaderEpoch())
                         .orElse(wrong));

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,36 +18,36 @@ final class PartitionViolations {
 
     private final TracedPartition partition;
     /** By the first epoch of the leadership. */
-    private final Map<Long, BrokenInvariant> lowEndOffsets = new LinkedHashMap<>();
+    private final Map<Long, Anomaly> lowEndOffsets = new LinkedHashMap<>();
     /** These three are by the sequence number of the faulty step. */
-    private final Map<Long, BrokenInvariant> lowLogStarts = new LinkedHashMap<>();
+    private final Map<Long, Anomaly> lowLogStarts = new LinkedHashMap<>();
 
-    private final Map<Long, BrokenInvariant> stalls = new LinkedHashMap<>();
-    private final Map<Long, BrokenInvariant> stallsIfUnavailable = new LinkedHashMap<>();
-    private Optional<BrokenInvariant> broken = Optional.empty();
+    private final Map<Long, Anomaly> stalls = new LinkedHashMap<>();
+    private final Map<Long, Anomaly> stallsIfUnavailable = new LinkedHashMap<>();
+    private Optional<Anomaly> broken = Optional.empty();
     /** A violation before {@link #broken} that a deletion of records would explain. */
-    private Optional<BrokenInvariant> brokenUnlessDeleted = Optional.empty();
+    private Optional<Anomaly> brokenUnlessDeleted = Optional.empty();
 
     PartitionViolations(TracedPartition partition) {
         this.partition = partition;
     }
 
     /** Returns the violation that has damaged the state, unless a deletion has explained it so far. */
-    Optional<BrokenInvariant> damage() {
+    Optional<Anomaly> damage() {
         return brokenUnlessDeleted.filter(unused -> partition.keepsAllOffsets()).or(() -> broken);
     }
 
-    void add(BrokenInvariant found) {
+    void add(Anomaly found) {
         broken = broken.or(() -> Optional.of(found));
     }
 
-    void addUnlessDeleted(BrokenInvariant found) {
+    void addUnlessDeleted(Anomaly found) {
         if (broken.isEmpty() && brokenUnlessDeleted.isEmpty()) {
             brokenUnlessDeleted = Optional.of(found);
         }
     }
 
-    void addLowEndOffset(LeaderTenure leadership, BrokenInvariant found) {
+    void addLowEndOffset(LeaderTenure leadership, Anomaly found) {
         put(lowEndOffsets, leadership.firstEpoch(), found);
     }
 
@@ -54,43 +55,44 @@ final class PartitionViolations {
     void onPossiblyLow(LeaderTenure leadership, long requestSequence, long offset) {
         lowEndOffsets.computeIfPresent(
                 (long) leadership.firstEpoch(),
-                (epoch, low) -> requestSequence > low.step().sequence()
+                (epoch, low) -> requestSequence > low.step().orElseThrow().sequence()
                                 && offset <= low.offsets().orElseThrow().last()
                         ? low.by(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
                         : low);
     }
 
-    void addLowLogStart(BrokenInvariant found) {
-        put(lowLogStarts, found.step().sequence(), found);
+    void addLowLogStart(Anomaly found) {
+        put(lowLogStarts, found.step().orElseThrow().sequence(), found);
     }
 
-    void addStall(BrokenInvariant found) {
-        put(stalls, found.step().sequence(), found);
+    void addStall(Anomaly found) {
+        put(stalls, found.step().orElseThrow().sequence(), found);
     }
 
     /** Adds a stall that counts only as the cause of an unavailability beyond the scenario's limit. */
-    void addStallIfUnavailable(BrokenInvariant found) {
-        put(stallsIfUnavailable, found.step().sequence(), found);
+    void addStallIfUnavailable(Anomaly found) {
+        put(stallsIfUnavailable, found.step().orElseThrow().sequence(), found);
     }
 
-    private void put(Map<Long, BrokenInvariant> harmless, long key, BrokenInvariant found) {
+    private void put(Map<Long, Anomaly> harmless, long key, Anomaly found) {
         if (broken.isEmpty() && harmless.size() < MAX_REPETITIONS) {
             harmless.putIfAbsent(key, found);
         }
     }
 
     /** Returns the violations, given the partitions that have exceeded the scenario's limit on unavailability. */
-    Stream<BrokenInvariant> all(Set<String> unavailable) {
-        Map<Long, BrokenInvariant> allStalls = new LinkedHashMap<>(stalls);
+    Stream<Anomaly> all(Set<String> unavailable) {
+        Map<Long, Anomaly> allStalls = new LinkedHashMap<>(stalls);
         if (unavailable.contains(partition.name())) {
             allStalls.putAll(stallsIfUnavailable);
         }
         long endSequence = brokenUnlessDeleted
                 .filter(unused -> partition.keepsAllOffsets())
-                .map(found -> found.step().sequence())
+                .map(found -> found.step().orElseThrow().sequence())
                 .orElse(Long.MAX_VALUE);
-        Stream<BrokenInvariant> harmless =
+        Stream<Anomaly> harmless =
                 Stream.of(lowEndOffsets, allStalls, lowLogStarts).flatMap(found -> found.values().stream());
-        return Stream.concat(harmless.filter(found -> found.step().sequence() <= endSequence), damage().stream());
+        return Stream.concat(
+                harmless.filter(found -> found.step().orElseThrow().sequence() <= endSequence), damage().stream());
     }
 }

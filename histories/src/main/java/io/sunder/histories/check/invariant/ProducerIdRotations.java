@@ -1,12 +1,12 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.trace.MessageBody;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TransactionApi;
 import io.sunder.histories.trace.TransactionApi.Action;
 import io.sunder.histories.trace.TransactionApi.Step;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.FaultyStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ final class ProducerIdRotations {
     /** The brokers that have written the last marker of each producer id. */
     private final Map<Long, Set<Integer>> markerWriters = new HashMap<>();
 
-    private final List<BrokenInvariant> violations = new ArrayList<>();
+    private final List<Anomaly> violations = new ArrayList<>();
 
     /** {@code logPartition} returns the partition of the transaction log that has a transactional id. */
     ProducerIdRotations(RunFacts run, UnaryOperator<String> logPartition) {
@@ -90,22 +90,19 @@ final class ProducerIdRotations {
             return;
         }
         rotations.remove(step.transactionalId());
-        violations.add(new BrokenInvariant(
+        violations.add(FaultySteps.at(
+                response,
                 AnomalyKind.FORGOTTEN_PRODUCER_ID,
                 logPartition.apply(step.transactionalId()),
                 "broker " + coordinator + " rejected producer id " + rotation.newId + " of " + step.transactionalId()
                         + ", which broker " + rotation.response.fromNode() + " had assigned when producer id "
                         + rotation.oldId + " exhausted its epochs",
-                new FaultyStep(
-                        response.sequence(),
-                        response.timeNanos(),
-                        List.of(response.sequence(), request.sequence(), rotation.response.sequence())),
-                response.eventsBefore(),
-                Optional.empty()));
+                request.sequence(),
+                rotation.response.sequence()));
     }
 
     /** Returns the first violation, if there is one. */
-    Optional<BrokenInvariant> violation() {
+    Optional<Anomaly> violation() {
         return violations.stream().findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent;
@@ -55,13 +56,13 @@ final class StalledHighWatermark {
     }
 
     /** Checks a high watermark that the leader reports after it has had enough time to raise it. */
-    Optional<BrokenInvariant> ofHighWatermark(
+    Optional<Anomaly> ofHighWatermark(
             LeaderTenure leadership, TraceMessage request, TraceMessage response, long offset) {
         return change.filter(last -> last.partitionEpoch == partition.partitionEpoch()
                         && last.response.toNode() == leadership.leader().id()
                         && offset <= last.highWatermark
                         && isCommittable(leadership, offset, response.eventsBefore()))
-                .map(last -> BrokenInvariant.at(
+                .map(last -> FaultySteps.at(
                         last.response,
                         AnomalyKind.STALLED_HIGH_WATERMARK,
                         partition,

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.invariant;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.CoordinatorTopics;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
@@ -42,9 +43,9 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private static final String OFFSETS = "__consumer_offsets";
     private static final String TRANSACTION_STATE = "__transaction_state";
     private static final Set<String> COMMIT_APIS = Set.of("OffsetCommit", "TxnOffsetCommit");
-    private static final Comparator<BrokenInvariant> BY_STEP = Comparator.comparingLong(
-                    (BrokenInvariant found) -> found.step().sequence())
-            .thenComparing(BrokenInvariant::partition);
+    private static final Comparator<Anomaly> BY_STEP = Comparator.comparingLong(
+                    (Anomaly found) -> found.step().orElseThrow().sequence())
+            .thenComparing(Anomaly::place);
 
     private final RunFacts run;
     private final long events;
@@ -77,8 +78,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
      *
      * @param unavailable the partitions that have exceeded the scenario's limit on unavailability
      */
-    List<BrokenInvariant> violations(Set<String> unavailable) {
-        Stream<BrokenInvariant> ofPartitions = Stream.concat(deletedPartitions.stream(), partitions.values().stream())
+    List<Anomaly> violations(Set<String> unavailable) {
+        Stream<Anomaly> ofPartitions = Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(partition -> partition.violations(unavailable));
         return Stream.concat(ofPartitions, rotations.violation().stream())
                 .filter(unused -> followerFetches > 0)
@@ -107,7 +108,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     }
 
     /** Returns the violations after which the check of a partition has not resumed, the earliest first. */
-    List<BrokenInvariant> lastingDamage() {
+    List<Anomaly> lastingDamage() {
         return Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(partition -> partition.damage().stream())
                 .filter(unused -> followerFetches > 0)

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.DumpCoverage;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
@@ -28,14 +28,14 @@ public final class LogStructure {
             Set.of(AnomalyKind.DUPLICATE, AnomalyKind.INCONSISTENT_OFFSETS);
 
     private final PartitionCheck partition;
-    private final PartitionFindings found;
+    private final Report report;
     private final Set<Place> reported = new HashSet<>();
 
     private record Place(AnomalyKind kind, long offset) {}
 
     private LogStructure(PartitionCheck partition, Report report) {
         this.partition = partition;
-        this.found = new PartitionFindings(partition, report);
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
@@ -58,9 +58,10 @@ public final class LogStructure {
             if (batch.firstOffset() < nextOffset) {
                 String text = "the offsets go back: a batch at offset " + batch.firstOffset() + " follows offset "
                         + (nextOffset - 1);
-                OffsetRange repeated =
-                        new OffsetRange(batch.firstOffset(), Math.min(batch.lastOffset(), nextOffset - 1));
-                add(log, new LogBreach(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, repeated, text));
+                add(
+                        log,
+                        Anomaly.of(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, partition.name(), () -> text)
+                                .at(batch.firstOffset(), Math.min(batch.lastOffset(), nextOffset - 1)));
             } else {
                 checkGap(log, nextOffset, batch.firstOffset());
                 rising.add(batch);
@@ -78,7 +79,10 @@ public final class LogStructure {
             String text = "no batch has " + DumpCoverage.describe(List.of(gap));
             Ruling ruling = Ruling.undecided(text + " of " + partition.name()
                     + ", which is legal only if the topic is or was compacted (cleanup.policy=compact)");
-            add(log, new LogBreach(AnomalyKind.COMMITTED_TRUNCATION, ruling, gap, text));
+            add(
+                    log,
+                    Anomaly.of(AnomalyKind.COMMITTED_TRUNCATION, ruling, partition.name(), () -> text)
+                            .at(gap.first(), gap.last()));
         }
     }
 
@@ -90,11 +94,17 @@ public final class LogStructure {
         OffsetRange lacking = new OffsetRange(endOffset(log), endOffset(longest) - 1);
         String text = "replica " + log.replica() + " of " + partition.name() + " ends before "
                 + DumpCoverage.describe(List.of(lacking)) + ", which replica " + longest.replica() + " reaches";
-        found.addAnomaly(
-                AnomalyKind.INCOMPLETE_ISR_MEMBER,
-                Ruling.undecided(text + "; it may have lost them, may lag, or may not have been dumped completely"),
-                () -> found.evidence(lacking.first(), Records.NONE, text, log.event(), longest.event())
-                        .upTo(lacking.last()));
+        report.add(partition
+                .anomaly(
+                        AnomalyKind.INCOMPLETE_ISR_MEMBER,
+                        Ruling.undecided(
+                                text + "; it may have lost them, may lag, or may not have been dumped completely"),
+                        lacking.first(),
+                        Records.NONE,
+                        () -> text,
+                        log.event(),
+                        longest.event())
+                .upTo(lacking.last()));
     }
 
     /** A dump may end within the records of a batch. */
@@ -106,8 +116,8 @@ public final class LogStructure {
     }
 
     /** Adds a finding. Two kinds count records, of which the comparison with the clients may have reported some. */
-    private void add(ObservedLog log, LogBreach breach) {
-        OffsetRange all = breach.offsets();
+    private void add(ObservedLog log, Anomaly breach) {
+        OffsetRange all = breach.offsets().orElseThrow();
         int from = log.atOrBeyond(all.first());
         int to = log.atOrBeyond(all.last() + 1);
         if (from == to || !COUNTED_BY_RECORD.contains(breach.kind())) {
@@ -120,14 +130,13 @@ public final class LogStructure {
                 .forEach(offset -> add(log, breach, new OffsetRange(offset, offset)));
     }
 
-    private void add(ObservedLog log, LogBreach breach, OffsetRange offsets) {
+    private void add(ObservedLog log, Anomaly breach, OffsetRange offsets) {
         if (reported.add(new Place(breach.kind(), offsets.first()))) {
-            String text = "in the log of replica " + log.replica() + " of " + partition.name() + ", " + breach.text();
-            found.addAnomaly(
-                    breach.kind(),
-                    breach.ruling(),
-                    () -> found.evidence(offsets.first(), Records.NONE, text, log.event())
-                            .upTo(offsets.last()));
+            String text = "in the log of replica " + log.replica() + " of " + partition.name() + ", "
+                    + breach.text().get();
+            report.add(partition
+                    .anomaly(breach.kind(), breach.ruling(), offsets.first(), Records.NONE, () -> text, log.event())
+                    .upTo(offsets.last()));
         }
     }
 }

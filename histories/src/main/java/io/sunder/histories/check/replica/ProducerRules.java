@@ -1,12 +1,12 @@
 package io.sunder.histories.check.replica;
 
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.Extent.OffsetRange;
 import io.sunder.histories.verdict.GuaranteeText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class ProducerRules {
 
     private final String partition;
     private final Contract contract;
-    private final List<LogBreach> breaches = new ArrayList<>();
+    private final List<Anomaly> breaches = new ArrayList<>();
     private final Map<Identity, LogBatch> written = new HashMap<>();
 
     // By producer id: its last batch, its last batch with records, and the first batch of its open transaction.
@@ -60,8 +60,8 @@ final class ProducerRules {
         this.contract = contract;
     }
 
-    /** Returns the anomalies in the batches of a log, whose offsets must rise. */
-    static List<LogBreach> check(String partition, Contract contract, List<LogBatch> batches) {
+    /** Returns the anomalies in the batches of a log, whose offsets must rise. Their texts name no log. */
+    static List<Anomaly> check(String partition, Contract contract, List<LogBatch> batches) {
         List<Appended> log = positions(batches);
         ProducerRules rules = new ProducerRules(partition, contract);
         int later = 0;
@@ -258,6 +258,6 @@ final class ProducerRules {
     }
 
     private void add(AnomalyKind kind, Ruling ruling, LogBatch batch, String text) {
-        breaches.add(new LogBreach(kind, ruling, new OffsetRange(batch.firstOffset(), batch.lastOffset()), text));
+        breaches.add(Anomaly.of(kind, ruling, partition, () -> text).at(batch.firstOffset(), batch.lastOffset()));
     }
 }

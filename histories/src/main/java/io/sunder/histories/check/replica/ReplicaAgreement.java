@@ -1,7 +1,6 @@
 package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
@@ -36,19 +35,18 @@ public final class ReplicaAgreement {
     private final boolean compacts;
     private boolean hasViolation;
 
-    private final PartitionFindings found;
+    private final Report report;
 
-    private ReplicaAgreement(PartitionFindings found) {
-        this.found = found;
-        this.partition = found.partition();
+    private ReplicaAgreement(PartitionCheck partition, Report report) {
+        this.report = report;
+        this.partition = partition;
         Contract contract = partition.contract();
         this.compacts = contract.cleanupPolicy() == CleanupPolicy.COMPACT;
     }
 
     public static void check(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         long healedEvent = lastHealEvent(partition);
-        ReplicaAgreement agreement = new ReplicaAgreement(found);
+        ReplicaAgreement agreement = new ReplicaAgreement(partition, report);
         List<List<ObservedLog>> groups = new ArrayList<>();
         List<ObservedLog> healedLogs = partition.index().replicas().logs().stream()
                 .filter(log -> log.invoked() > healedEvent)
@@ -243,11 +241,9 @@ public final class ReplicaAgreement {
         long detectedEvent = Math.max(one.a.event(), one.b.event());
         Ruling ruling = outdated(one.a, one.offset, detectedEvent).or(() -> outdated(one.b, one.offset, detectedEvent));
         hasViolation |= ruling.isForbidden();
-        found.addAnomaly(
-                one.kind,
-                ruling,
-                () -> found.evidence(one.offset, Records.NONE, one.text, one.a.event(), one.b.event())
-                        .ofValue(one.value));
+        report.add(partition
+                .anomaly(one.kind, ruling, one.offset, Records.NONE, () -> one.text, one.a.event(), one.b.event())
+                .withValue(one.value.stream().mapToObj(partition::valueWithId).findFirst()));
     }
 
     private void report(CommittedContent.Difference one, List<ObservedLog> logs) {
@@ -260,11 +256,14 @@ public final class ReplicaAgreement {
                         .intStream()
                         .mapToObj(row -> partition.losses().ofRecord(row, detectedEvent))));
         hasViolation |= ruling.isForbidden();
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.REPLICA_DIVERGENCE,
                 ruling,
-                () -> found.evidence(
-                        one.offset(), Records.NONE, one.text(), one.log().event(), one.witnessEvent()));
+                one.offset(),
+                Records.NONE,
+                () -> one.text(),
+                one.log().event(),
+                one.witnessEvent()));
     }
 
     private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {
@@ -293,10 +292,14 @@ public final class ReplicaAgreement {
                 "offset " + offset + " of " + partition.name() + " holds " + describeContent(log, position(log, offset))
                         + ", below its high watermark " + log.highWatermark() + ", but clients saw value "
                         + partition.value(row) + " committed there (" + partition.at(committedEvent) + ")";
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.REPLICA_DIVERGENCE,
                 Ruling.FORBIDDEN,
-                () -> found.evidence(offset, row, text, committedEvent, log.event()));
+                offset,
+                row,
+                () -> text,
+                committedEvent,
+                log.event()));
     }
 
     private boolean contradicts(ObservedLog log, int row) {

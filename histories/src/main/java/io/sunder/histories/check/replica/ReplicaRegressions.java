@@ -1,8 +1,7 @@
 package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.EpochDrop;
@@ -10,6 +9,8 @@ import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.index.ReplicaOffsets;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.ReplicaLosses;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EpochFork;
@@ -20,7 +21,6 @@ import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
@@ -36,7 +36,6 @@ public final class ReplicaRegressions {
      * a leader change is only a note.
      */
     public static void highWatermarks(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (HighWatermarkDrop drop : partition.index().replicas().highWatermarkDrops()) {
             boolean restarted = partition
                             .evidence()
@@ -44,30 +43,33 @@ public final class ReplicaRegressions {
                             .mayHaveRestarted(drop.replica(), drop.previousRequestEvent(), drop.event())
                     || partition.timeline().mayHaveLostLog(drop.replica(), drop.previousRequestEvent(), drop.event());
             if (!restarted) {
-                reportDrop(found, drop);
+                reportDrop(partition, report, drop);
             }
         }
     }
 
-    private static void reportDrop(PartitionFindings found, HighWatermarkDrop drop) {
-        ReplicaLosses losses = found.partition().replicaLosses();
+    private static void reportDrop(PartitionCheck partition, Report report, HighWatermarkDrop drop) {
+        ReplicaLosses losses = partition.replicaLosses();
         Ruling truncated = losses.ofOutdatedReplica(
                 drop.replica(), drop.previous() - 1, drop.previousRequestEvent(), drop.event());
         Ruling lag = losses.ofLaggingHighWatermark(drop.replica(), drop.previous(), drop.previousEvent(), drop.event());
         AnomalyKind kind = AnomalyKind.HIGH_WATERMARK_REGRESSION;
         if (!truncated.isPermitted() && lag.isPermitted()) {
-            found.note(kind, lag.clause(), () -> evidence(found, drop));
+            report.add(evidence(kind, new Note(lag.clause()), partition, drop));
         } else {
-            found.addAnomaly(kind, truncated.or(lag::asNormal), () -> evidence(found, drop));
+            report.add(evidence(kind, truncated.or(lag::asNormal), partition, drop));
         }
     }
 
-    private static AnomalyEvidence evidence(PartitionFindings found, HighWatermarkDrop drop) {
-        PartitionCheck partition = found.partition();
-        return found.evidence(
+    private static Anomaly evidence(
+            AnomalyKind kind, Judgement ruling, PartitionCheck partition, HighWatermarkDrop drop) {
+        return partition
+                .anomaly(
+                        kind,
+                        ruling,
                         drop.highWatermark(),
                         Records.NONE,
-                        "replica " + drop.replica() + " of " + partition.name() + " reported high watermark "
+                        () -> "replica " + drop.replica() + " of " + partition.name() + " reported high watermark "
                                 + drop.previous()
                                 + " ("
                                 + partition.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
@@ -83,14 +85,11 @@ public final class ReplicaRegressions {
      * lacks its data until it has replicated it again.
      */
     public static void truncations(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (LostRecords truncation : partition.index().replicas().lostRecords()) {
             int first = firstUncompacted(partition, truncation);
             if (first < truncation.count()) {
-                found.addAnomaly(
-                        AnomalyKind.COMMITTED_TRUNCATION,
-                        ruling(partition, truncation),
-                        () -> evidence(found, truncation, first));
+                report.add(evidence(
+                        AnomalyKind.COMMITTED_TRUNCATION, ruling(partition, truncation), partition, truncation, first));
             }
         }
         for (ObservedLog log : partition.index().replicas().logs()) {
@@ -98,26 +97,26 @@ public final class ReplicaRegressions {
             IntStream.range(0, reads.size())
                     .filter(i -> reads.get(i).isEmptiedAfter(i == 0 ? Optional.empty() : Optional.of(reads.get(i - 1))))
                     .mapToObj(reads::get)
-                    .flatMap(read -> emptiedTooEarly(found, log.replica(), read).stream())
+                    .flatMap(read -> emptiedTooEarly(partition, log.replica(), read).stream())
                     .findFirst()
-                    .ifPresent(evidence ->
-                            found.addAnomaly(AnomalyKind.COMMITTED_TRUNCATION, Ruling.FORBIDDEN, () -> evidence));
+                    .ifPresent(report::add);
         }
     }
 
     /** Each replica deletes by itself, so it must have been entitled to the last record below its log start offset. */
-    private static Optional<AnomalyEvidence> emptiedTooEarly(
-            PartitionFindings found, int replica, ReplicaOffsets read) {
-        PartitionCheck partition = found.partition();
+    private static Optional<Anomaly> emptiedTooEarly(PartitionCheck partition, int replica, ReplicaOffsets read) {
         return partition
                 .records()
                 .rowsBelow(read.start())
                 .intStream()
                 .filter(row -> partition.mustRetain(row, replica, read))
-                .mapToObj(row -> found.evidence(
+                .mapToObj(row -> partition.anomaly(
+                        AnomalyKind.COMMITTED_TRUNCATION,
+                        Ruling.FORBIDDEN,
                         partition.records().offset(row),
                         row,
-                        "replica " + replica + " of " + partition.name() + " had deleted its whole log, up to offset "
+                        () -> "replica " + replica + " of " + partition.name()
+                                + " had deleted its whole log, up to offset "
                                 + read.start() + " (" + partition.at(read.event())
                                 + "), although nothing entitled it to remove value " + partition.value(row),
                         partition.evidence().committedEvent(row),
@@ -177,8 +176,8 @@ public final class ReplicaRegressions {
                 .orElse(Ruling.FORBIDDEN));
     }
 
-    private static AnomalyEvidence evidence(PartitionFindings found, LostRecords truncation, int first) {
-        PartitionCheck partition = found.partition();
+    private static Anomaly evidence(
+            AnomalyKind kind, Judgement ruling, PartitionCheck partition, LostRecords truncation, int first) {
         long others = truncation.count() - 1 - first;
         long offset = truncation.offsets().getLong(first);
         long value = truncation.values().getLong(first);
@@ -189,8 +188,9 @@ public final class ReplicaRegressions {
                         + truncation.committed()
                         + ", and later had " + (truncation.replaced() ? "a different value" : "nothing") + " there ("
                         + partition.at(truncation.event()) + ")";
-        return found.evidence(offset, Records.NONE, text, truncation.observedAt(), truncation.event())
-                .ofValue(OptionalLong.of(value))
+        return partition
+                .anomaly(kind, ruling, offset, Records.NONE, () -> text, truncation.observedAt(), truncation.event())
+                .withValue(Optional.of(partition.valueWithId(value)))
                 .upTo(truncation.offsets().getLong(truncation.offsets().size() - 1));
     }
 
@@ -199,32 +199,29 @@ public final class ReplicaRegressions {
      * where the observer saw two leaders in one epoch. The controller assigns epochs, so no contract allows either.
      */
     public static void epochs(PartitionCheck partition, Report report) {
-        PartitionFindings found = new PartitionFindings(partition, report);
         for (EpochDrop drop : partition.index().replicas().epochDrops()) {
-            found.addAnomaly(
+            report.add(partition.anomaly(
                     AnomalyKind.EPOCH_REGRESSION,
                     Ruling.FORBIDDEN,
-                    () -> found.evidence(
-                            drop.start(),
-                            Records.NONE,
-                            "in the log of replica " + drop.replica() + " of " + partition.name() + ", leader epoch "
-                                    + drop.epoch() + " from offset " + drop.start() + " follows epoch "
-                                    + drop.previousEpoch() + " from offset " + drop.previousStart() + " ("
-                                    + partition.at(drop.event()) + ")",
-                            drop.event()));
+                    drop.start(),
+                    Records.NONE,
+                    () -> "in the log of replica " + drop.replica() + " of " + partition.name() + ", leader epoch "
+                            + drop.epoch() + " from offset " + drop.start() + " follows epoch "
+                            + drop.previousEpoch() + " from offset " + drop.previousStart() + " ("
+                            + partition.at(drop.event()) + ")",
+                    drop.event()));
         }
         for (EpochFork fork : partition.timeline().forks()) {
-            found.addAnomaly(
+            report.add(partition.anomaly(
                     AnomalyKind.EPOCH_FORK,
                     Ruling.FORBIDDEN,
-                    () -> found.evidence(
-                            Event.UNKNOWN_OFFSET,
-                            Records.NONE,
-                            "epoch " + fork.epoch() + " of " + partition.name() + " was led by " + fork.leader() + " ("
-                                    + partition.at(fork.event()) + ") and by " + fork.otherLeader() + " ("
-                                    + partition.at(fork.otherEvent()) + ")",
-                            fork.event(),
-                            fork.otherEvent()));
+                    Event.UNKNOWN_OFFSET,
+                    Records.NONE,
+                    () -> "epoch " + fork.epoch() + " of " + partition.name() + " was led by " + fork.leader() + " ("
+                            + partition.at(fork.event()) + ") and by " + fork.otherLeader() + " ("
+                            + partition.at(fork.otherEvent()) + ")",
+                    fork.event(),
+                    fork.otherEvent()));
         }
     }
 }

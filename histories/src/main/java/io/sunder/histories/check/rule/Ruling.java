@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param reason the clause that permits the observation, or the evidence that is missing; empty if it is forbidden
  * @param role {@code NORMAL} if no guarantee is broken where the reason applies, and otherwise {@code BREACH}
  */
-public record Ruling(Answer answer, String reason, Role role) {
+public record Ruling(Answer answer, String reason, Role role) implements Judgement {
     /** The possible answers, from the most lenient to the strictest. */
     public enum Answer {
         PERMITTED,
@@ -77,7 +77,7 @@ public record Ruling(Answer answer, String reason, Role role) {
         return answer == Answer.FORBIDDEN;
     }
 
-    /** Returns the class of an anomaly with this ruling. */
+    @Override
     public AnomalyClass anomalyClass() {
         return switch (answer) {
             case PERMITTED -> AnomalyClass.ALLOWED;
@@ -87,6 +87,7 @@ public record Ruling(Answer answer, String reason, Role role) {
     }
 
     /** Returns the reason, unless the observation is forbidden. */
+    @Override
     public Optional<String> clause() {
         return isForbidden() ? Optional.empty() : Optional.of(reason);
     }

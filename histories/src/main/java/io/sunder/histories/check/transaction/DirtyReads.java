@@ -1,7 +1,6 @@
 package io.sunder.histories.check.transaction;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
@@ -25,16 +24,16 @@ import java.util.Optional;
 public final class DirtyReads {
     private final PartitionCheck partition;
     private final Records records;
-    private final PartitionFindings found;
+    private final Report report;
 
-    private DirtyReads(PartitionFindings found) {
-        this.partition = found.partition();
+    private DirtyReads(PartitionCheck partition, Report report) {
+        this.partition = partition;
         this.records = partition.records();
-        this.found = found;
+        this.report = report;
     }
 
     public static void check(PartitionCheck partition, Report report) {
-        DirtyReads check = new DirtyReads(new PartitionFindings(partition, report));
+        DirtyReads check = new DirtyReads(partition, report);
         for (int row = 0; row < check.records.size(); row++) {
             if (check.records.wasRead(row) && check.isFirstReadCopy(row)) {
                 check.read(row);
@@ -71,15 +70,14 @@ public final class DirtyReads {
                 : elsewhere
                         .map(send -> "but it was sent to " + send.describe() + ", so it is in the wrong partition")
                         .orElse("but it was never sent");
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.PHANTOM,
                 elsewhere.map(send -> lateAttempt(row, send)).orElse(Ruling.FORBIDDEN),
-                () -> found.evidence(
-                        records.offset(row),
-                        row,
-                        describeRead(row) + " (" + partition.at(records.firstRead(row)) + "), " + reason,
-                        records.firstRead(row),
-                        records.invoked(row)));
+                records.offset(row),
+                row,
+                () -> describeRead(row) + " (" + partition.at(records.firstRead(row)) + "), " + reason,
+                records.firstRead(row),
+                records.invoked(row)));
     }
 
     private String describeRead(int row) {
@@ -130,20 +128,19 @@ public final class DirtyReads {
                 ? Visibility.abortedRead(partition.contract())
                         .or(() -> partition.losses().ofAbortMarker(row, records.firstRead(row)))
                 : Ruling.FORBIDDEN;
-        found.reportedRecords().add(row, ruling.anomalyClass());
-        found.addAnomaly(
+        partition.newlyReported().add(row, ruling.anomalyClass());
+        report.add(partition.anomaly(
                 AnomalyKind.G1A,
                 ruling,
-                () -> found.evidence(
-                        records.offset(row),
-                        row,
-                        describeRead(row) + " (" + partition.at(records.firstRead(row)) + ") although its "
-                                + (txn ? "transaction aborted" : "send failed") + " ("
-                                + partition.at(records.completed(row))
-                                + ")",
-                        records.invoked(row),
-                        records.completed(row),
-                        records.firstRead(row)));
+                records.offset(row),
+                row,
+                () -> describeRead(row) + " (" + partition.at(records.firstRead(row)) + ") although its "
+                        + (txn ? "transaction aborted" : "send failed") + " ("
+                        + partition.at(records.completed(row))
+                        + ")",
+                records.invoked(row),
+                records.completed(row),
+                records.firstRead(row)));
     }
 
     private void committed(int row) {
@@ -157,22 +154,21 @@ public final class DirtyReads {
     }
 
     private void precommitted(int row, long detectedEvent, String readerDescription) {
-        found.reportedRecords().addReadEarly(row);
+        partition.newlyReported().addReadEarly(row);
         int writer = records.operation(row);
         long commit = partition.transactions().commitInvoked(writer);
         String timing = commit == Event.UNKNOWN_COMMIT
                 ? "before it committed (" + partition.at(detectedEvent) + ")"
                 : "before event " + commit + ", when the commit of its transaction was requested";
-        found.addAnomaly(
+        report.add(partition.anomaly(
                 AnomalyKind.PRECOMMITTED_READ,
                 Visibility.precommittedRead(partition.contract()),
-                () -> found.evidence(
-                        records.offset(row),
-                        row,
-                        describeRead(row) + " by " + readerDescription + ", " + timing,
-                        records.invoked(row),
-                        detectedEvent,
-                        partition.transactions().completed(writer)));
+                records.offset(row),
+                row,
+                () -> describeRead(row) + " by " + readerDescription + ", " + timing,
+                records.invoked(row),
+                detectedEvent,
+                partition.transactions().completed(writer)));
     }
 
     /** Checks the reads of transactions that requested their commit before the writer did. */
@@ -190,11 +186,10 @@ public final class DirtyReads {
                     && transactions.commitInvoked(reader) < transactions.commitInvoked(writer)
                     && reader != writer;
             if (early && !transactions.aborted(writer) && !transactions.single(writer)) {
-                DirtyReads check = new DirtyReads(
-                        new PartitionFindings(scope.partition(transactions.readPartition(read)), report));
+                DirtyReads check = new DirtyReads(scope.partition(transactions.readPartition(read)), report);
                 boolean alreadyReported = check.records.readTooEarly(row)
                         || check.partition.reportedRecords().readEarly(row)
-                        || check.found.reportedRecords().readEarly(row);
+                        || check.partition.newlyReported().readEarly(row);
                 if (!alreadyReported) {
                     check.precommitted(
                             row,

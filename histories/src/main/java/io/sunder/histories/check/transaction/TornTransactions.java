@@ -2,15 +2,15 @@ package io.sunder.histories.check.transaction;
 
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.PartitionFindings;
 import io.sunder.histories.check.anomaly.VisibleTransactions;
-import io.sunder.histories.check.finding.AnomalyEvidence;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -54,12 +54,9 @@ public final class TornTransactions {
         all.putAll(unread);
         TornTransactions torn = new TornTransactions(scope);
         all.forEach((transaction, one) -> {
-            PartitionFindings found = new PartitionFindings(scope.partition(one.partition()), report);
-            found.add(
-                    AnomalyKind.TORN_TXN,
-                    one.ruling(),
-                    !unread.containsKey(transaction),
-                    () -> torn.evidence(transaction, one, found));
+            PartitionCheck partition = scope.partition(one.partition());
+            report.add(torn.evidence(AnomalyKind.TORN_TXN, one.ruling(), transaction, one, partition)
+                    .consequenceIf(!unread.containsKey(transaction)));
         });
         report.compared(Guarantee.ATOMICITY, torn.countObserved(), "transaction");
     }
@@ -117,8 +114,8 @@ public final class TornTransactions {
                 .collect(Collectors.toSet());
     }
 
-    private AnomalyEvidence evidence(int transaction, MissingRecord missing, PartitionFindings found) {
-        PartitionCheck partition = found.partition();
+    private Anomaly evidence(
+            AnomalyKind kind, Judgement ruling, int transaction, MissingRecord missing, PartitionCheck partition) {
         PartitionIndex seen = history.partition(visible.partition(transaction));
         Records records = partition.records();
         long offset = records.offset(missing.row()) >= 0
@@ -134,10 +131,12 @@ public final class TornTransactions {
                 + " "
                 + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent"
                 + missing.detail();
-        return found.evidence(
+        return partition.anomaly(
+                kind,
+                ruling,
                 offset,
                 missing.row(),
-                text,
+                () -> text,
                 transactions.invoked(transaction),
                 transactions.completed(transaction),
                 visible.firstSeen(transaction),

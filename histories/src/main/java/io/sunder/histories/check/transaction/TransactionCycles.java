@@ -7,8 +7,7 @@ import static io.sunder.histories.check.graph.Graph.EdgeKind.WR;
 import static io.sunder.histories.check.graph.Graph.EdgeKind.WW;
 
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.finding.AnomalyEvidence;
-import io.sunder.histories.check.finding.FindingContext;
+import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.graph.CycleFinder;
 import io.sunder.histories.check.graph.CycleFinder.CycleStep;
@@ -19,13 +18,11 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Judgement;
+import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.transaction.Dependencies.RecordRef;
-import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.RecordValue;
-import io.sunder.histories.verdict.Findings.Role;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -64,7 +61,7 @@ public final class TransactionCycles {
     private static final int MAX_DESCRIBED_STEPS = 8;
 
     private final HistoryIndex history;
-    private final FindingContext context;
+
     private final Transactions transactions;
     private final Dependencies dependencies;
     private final Graph graph;
@@ -73,7 +70,7 @@ public final class TransactionCycles {
 
     private TransactionCycles(PartitionCheck.Scope scope, Dependencies dependencies, Report report) {
         this.history = scope.history();
-        this.context = scope.context();
+
         this.transactions = history.transactions();
         this.dependencies = dependencies;
         this.graph = dependencies.graph();
@@ -139,26 +136,9 @@ public final class TransactionCycles {
                 : has(cycle, WW)
                         ? Optional.of("writes of transactions are not isolated: their records may interleave in a log")
                         : Optional.empty();
-        Optional<String> clause = noteReason.or(
-                () -> Visibility.precommittedRead(history.contract()).clause());
-        AnomalyClass anomalyClass = noteReason.isPresent()
-                ? AnomalyClass.NOTE
-                : clause.isPresent() ? AnomalyClass.ALLOWED : AnomalyClass.VIOLATION;
-        AnomalyExample example = example(cycle, clause);
-        report.add(
-                kind(cycle, misses),
-                anomalyClass,
-                noteReason.isPresent() ? Role.NORMAL : Role.BREACH,
-                example.partition(),
-                () -> example,
-                () -> new AnomalyEvidence(
-                        example.offset().orElse(Event.UNKNOWN_OFFSET),
-                        OptionalLong.empty(),
-                        example.events(),
-                        0,
-                        0,
-                        "",
-                        example.offset().orElse(Event.UNKNOWN_OFFSET)));
+        Judgement ruling =
+                noteReason.isPresent() ? new Note(noteReason) : Visibility.precommittedRead(history.contract());
+        report.add(anomaly(kind(cycle, misses), ruling, cycle));
     }
 
     private static boolean has(List<CycleStep> cycle, EdgeKind kind) {
@@ -190,7 +170,7 @@ public final class TransactionCycles {
     }
 
     /** Builds the example for a cycle, located at the first record in it. */
-    AnomalyExample example(List<CycleStep> cycle, Optional<String> clause) {
+    private Anomaly anomaly(AnomalyKind kind, Judgement ruling, List<CycleStep> cycle) {
         RecordRef place = cycle.stream()
                 .filter(step -> step.kind() != EdgeKind.PROCESS && step.kind() != EdgeKind.REALTIME)
                 .findFirst()
@@ -200,14 +180,15 @@ public final class TransactionCycles {
         PartitionIndex partition = history.partition(place.partition());
         long offset = partition.records().offset(place.row());
         List<Long> events = events(cycle);
-        return new AnomalyExample(
-                partition.name(),
-                offset == Event.UNKNOWN_OFFSET ? OptionalLong.empty() : OptionalLong.of(offset),
-                Optional.of(value(place)),
-                events,
-                describeCycle(cycle),
-                clause,
-                context.describe(partition.name(), events.get(0), events.get(events.size() - 1)));
+        return Anomaly.of(
+                        kind,
+                        ruling,
+                        partition.name(),
+                        () -> describeCycle(cycle),
+                        events.stream().mapToLong(Long::longValue).toArray())
+                .at(offset, offset)
+                .withValue(Optional.of(new Anomaly.Value(value(place), OptionalLong.empty())))
+                .withContext(events.get(0), events.get(events.size() - 1));
     }
 
     private RecordRef place(CycleStep step) {

@@ -1,0 +1,30 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Findings.Role;
+import java.util.Optional;
+
+/** What an observation means under the contract: the {@link Ruling} of a rule, or a note that needs none. */
+public sealed interface Judgement permits Ruling, Judgement.Note {
+    /** Returns the class of an anomaly with this judgement. */
+    AnomalyClass anomalyClass();
+
+    /** Returns what such an anomaly means for the guarantee of its kind. */
+    Role role();
+
+    /** Returns why such an anomaly is not a violation. */
+    Optional<String> clause();
+
+    /** An observation that no guarantee covers. It is listed for information, and decides nothing. */
+    record Note(Optional<String> clause) implements Judgement {
+        @Override
+        public AnomalyClass anomalyClass() {
+            return AnomalyClass.NOTE;
+        }
+
+        @Override
+        public Role role() {
+            return Role.NORMAL;
+        }
+    }
+}
