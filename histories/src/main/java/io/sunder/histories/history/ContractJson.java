@@ -61,13 +61,19 @@ public final class ContractJson {
 
     private ContractJson() {}
 
+    /** Returns Kafka's name of the setting that a field stands for, and any other name unchanged. */
+    public static String kafkaName(String field) {
+        return KAFKA_NAMES.entrySet().stream()
+                .filter(name -> name.getValue().equals(field))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(field);
+    }
+
     /** Returns a text such as {@code idempotence=false} with Kafka's name of the setting, and any other unchanged. */
     public static String withKafkaName(String setting) {
-        return KAFKA_NAMES.entrySet().stream()
-                .filter(name -> setting.startsWith(name.getValue() + "="))
-                .map(name -> name.getKey() + setting.substring(name.getValue().length()))
-                .findFirst()
-                .orElse(setting);
+        String name = setting.split("=", 2)[0];
+        return kafkaName(name) + setting.substring(name.length());
     }
 
     /**

@@ -99,8 +99,8 @@ class GroupCheckersTest extends HistoryCases {
                                 + "3: subscribe t\n1: send a 14 @ 4\n3: read a 4=14\n9: end a=5\n"
                                 + "9: assign-beginning a\n9: read a 0=10 1=11 2=12 3=13 4=14\n"),
                 historyCase(
-                        "the topic was recreated",
-                        "valid lost-commit/allowed*1",
+                        "the topic has a new id, but nobody recreated it",
+                        "unknown lost-commit/undecided*1",
                         "observer: a 2 epoch=0 isr=2,3 topic-id=x\n" + SENT + READ_AND_COMMITTED
                                 + "observer: a 2 epoch=0 isr=2,3 topic-id=y\n" + again + ALL),
                 historyCase(

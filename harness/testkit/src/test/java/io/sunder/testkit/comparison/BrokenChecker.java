@@ -16,7 +16,6 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Loads a second copy of Sunder in which the checker's rules have a mistake. */
@@ -49,11 +48,8 @@ final class BrokenChecker extends ClassLoader {
                     && field.getOpcode() == Opcodes.GETSTATIC
                     && field.owner.equals(RULING)
                     && field.name.equals("FORBIDDEN")) {
-                code.insertBefore(field, new LdcInsnNode("a wrong excuse"));
-                code.set(
-                        field,
-                        new MethodInsnNode(
-                                Opcodes.INVOKESTATIC, RULING, "permitted", "(Ljava/lang/String;)L" + RULING + ";"));
+                String compaction = Ruling.class.getPackageName().replace('.', '/') + "/Compaction";
+                code.set(field, new FieldInsnNode(Opcodes.GETSTATIC, compaction, "SUPERSEDED", field.desc));
             }
         });
     }

@@ -11,7 +11,6 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.RecordCounts;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -38,8 +37,6 @@ public final class Durability {
         /** Retention, compaction or a requested deletion was entitled to remove it. */
         DELETED
     }
-
-    private static final Ruling PERMITTED_LOSS = Ruling.permitted("the loss of its record is allowed");
 
     private final PartitionCheck partition;
     private final Records records;
@@ -262,24 +259,27 @@ public final class Durability {
         String detail = ", but it is no longer in the log";
         boolean violation = records.occurrences(row).intStream().anyMatch(partition::hasViolation);
 
-        Ruling ruling = violation ? Ruling.FORBIDDEN : PERMITTED_LOSS;
-        Ruling counted = violation ? ruling : excused.getOrDefault(row, ruling);
+        Ruling truncated = partition
+                .losses()
+                .ofVisibleRecord(row, detectedEvent)
+                .or(() -> Ruling.undecided(
+                        "the history does not show whether cleanup or a truncation removed the record"));
+        Ruling ruling = violation ? Ruling.FORBIDDEN : excused.getOrDefault(row, truncated);
         if (!records.occurrences(row).intStream().allMatch(reported::missing)) {
             ruling = partition.losses().ofVisibleRecord(row, detectedEvent);
-            counted = ruling;
+
             boolean explained = records.occurrences(row).intStream().anyMatch(this::isAbsentByViolation);
             report.add(LostWrites.evidence(LostWrites.kind(ruling), ruling, partition, row, detail, detectedEvent)
                     .consequenceIf(explained));
         } else if (!violation && !excused.containsKey(row)) {
             // The record was reported as deleted, but a truncation had removed it earlier.
-            Ruling truncated =
-                    partition.losses().ofVisibleRecord(row, detectedEvent).or(() -> PERMITTED_LOSS);
-            report.add(LostWrites.evidence(AnomalyKind.LEGAL_LOSS, truncated, partition, row, detail, detectedEvent)
+
+            report.add(LostWrites.evidence(LostWrites.kind(ruling), ruling, partition, row, detail, detectedEvent)
                     .consequenceIf(true));
         }
         if (records.inTransaction(row)) {
             partition.scope().lost().add(new MissingRecord(partition.number(), row, ruling, detectedEvent, detail));
         }
-        return counted;
+        return ruling;
     }
 }

@@ -8,8 +8,10 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex.CompleteRead;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
+import io.sunder.histories.check.rule.RequestedDeletions;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
@@ -167,7 +169,8 @@ public final class LostWrites {
         } else if (partition.history().wasDeletedOnRequest(partition.number())) {
             report.add(evidence(
                     AnomalyKind.LEGAL_LOSS,
-                    Ruling.permitted("recreate-topic: the topic was deleted on request")
+                    RequestedDeletions.ofTopic(
+                                    partition.evidence(), EventIndex.NEVER, "the topic was deleted on request")
                             .asNormal(),
                     row,
                     ", but no consumer read it before its topic was deleted",
@@ -266,7 +269,8 @@ public final class LostWrites {
                                 .losses()
                                 .ofRecord(row, read.responseEvent())
                                 .isForbidden(),
-                "acks=1: a record is acknowledged before it is replicated, but is visible only afterwards");
+                new Setting(
+                        "acks", 1, "a record is acknowledged before it is replicated, but is visible only afterwards"));
     }
 
     private Ruling deletion(int row, long detectedEvent) {

@@ -32,7 +32,6 @@ import java.util.stream.IntStream;
  * one reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
  */
 public final class OffsetConflicts {
-    private static final Ruling AFTER_LOSS = Ruling.permitted("the next record takes the offset of one that was lost");
 
     private final PartitionCheck partition;
     private final Records records;
@@ -184,7 +183,11 @@ public final class OffsetConflicts {
         if (read.length > 1) {
             boolean forbidden = IntStream.of(read).anyMatch(partition::hasViolation);
             Records.Conflict conflict = new Records.Conflict(offset, read[0], read[1], records.firstSeen(read[1]));
-            report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, forbidden ? Ruling.FORBIDDEN : AFTER_LOSS, conflict)
+            Ruling loss = Ruling.anyOf(records.rowsAt(offset)
+                    .intStream()
+                    .filter(partition.reportedRecords()::lost)
+                    .mapToObj(row -> partition.losses().ofVisibleRecord(row, EventIndex.NEVER)));
+            report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, forbidden ? Ruling.FORBIDDEN : loss, conflict)
                     .consequenceIf(true));
         }
     }

@@ -13,6 +13,7 @@ import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.rule.Absence;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.PartitionEvidence;
@@ -436,10 +437,9 @@ public final class PartitionCheck {
      */
     Ruling resetToEnd(long position, long toOffset, long afterEvent, long detectedEvent) {
         return Ruling.permittedIf(
-                !contract().resetsToEarliest()
-                        && rules.cleanup().retention(position, detectedEvent).isPermitted()
-                        && mayBeLogEnd(toOffset, afterEvent),
-                "auto.offset.reset=latest: the group's position may have been deleted");
+                        !contract().resetsToEarliest() && mayBeLogEnd(toOffset, afterEvent),
+                        new Setting("auto.offset.reset", "latest", "the group's position may have been deleted"))
+                .and(() -> rules.cleanup().retention(position, detectedEvent));
     }
 
     /** Returns whether the log may have ended at an offset after an event. */

@@ -4,6 +4,7 @@ import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.RisingOffsets;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -237,7 +238,7 @@ public final class SendOrder {
         boolean overlap = !records.acked(before) || records.completed(before) > records.invoked(row);
         return Ruling.permittedIf(
                 overlap && !partition.evidence().contract().orderedSends(),
-                "ordered-sends=false: the client does not order sends that overlap");
+                new Setting("ordered-sends", "false", "the client does not order sends that overlap"));
     }
 
     private void withinOperations() {

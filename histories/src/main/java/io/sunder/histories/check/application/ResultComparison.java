@@ -3,6 +3,7 @@ package io.sunder.histories.check.application;
 import io.sunder.histories.check.application.Inputs.Fate;
 import io.sunder.histories.check.application.Inputs.Input;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.history.ApplicationContract.Compare;
@@ -241,7 +242,9 @@ final class ResultComparison {
         if (other.isPresent() && output.guarantee() == ProcessingGuarantee.AT_LEAST_ONCE) {
             anomalies.add(new ResultAnomaly(
                     AnomalyKind.CONFLICTING_RESULT,
-                    Ruling.permittedIf(!output.identicalDuplicates(), "'duplicates' is not 'identical'"),
+                    Ruling.permittedIf(
+                            !output.identicalDuplicates(),
+                            new Setting("duplicates", "any", "the copies of a result may differ")),
                     input,
                     List.of(copies.get(0), other.get()),
                     1,
@@ -289,7 +292,7 @@ final class ResultComparison {
     private void duplicated(
             Optional<String> id, Optional<Input> input, List<Recorded<ApplicationResult>> copies, long extra) {
         Ruling ruling = output.guarantee() == ProcessingGuarantee.AT_LEAST_ONCE
-                ? Ruling.permitted("the application guarantees at-least-once processing")
+                ? Ruling.permitted(new Setting("guarantee", "at-least-once", "the application may repeat a result"))
                 : ruling(
                         doubtAboutAggregate(input)
                                 .or(() -> input.filter(one -> !inputs.reusedOffsets(one.partition())

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.cluster;
 
 import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.rule.Excuse.InjectedFault;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations;
@@ -35,10 +36,10 @@ final class NodeExits {
             List<RecordedFault> earlier = faults.stream()
                     .filter(fault -> fault.beginIndex() < exit.exitedEvent())
                     .toList();
-            Optional<String> clause = earlier.stream()
+            Optional<InjectedFault> excuse = earlier.stream()
                     .filter(RecordedFault::tookEffect)
-                    .flatMap(fault ->
-                            explanation(exit, fault, earlier).stream().map(text -> "fault " + fault.describe() + text))
+                    .flatMap(fault -> explanation(exit, fault, earlier).stream()
+                            .map(text -> new InjectedFault(fault, "fault " + fault.describe() + text)))
                     .findFirst();
             // A node may take longer to exit than the fault lasts, and the fault may have had an effect without a
             // witness.
@@ -47,7 +48,7 @@ final class NodeExits {
                             && (exit.startedEvent() < fault.beginIndex() || !endedBefore(fault, exit.exitedEvent())))
                     .findFirst();
             String text = exit.name() + " exited" + exit.details();
-            if (clause.isEmpty() && (exit.cause() != ExitCause.SELF || possibleCause.isPresent())) {
+            if (excuse.isEmpty() && (exit.cause() != ExitCause.SELF || possibleCause.isPresent())) {
                 unknown.accept(new UnknownReason(
                         UnknownReason.Kind.NODE_EXITED,
                         text
@@ -55,7 +56,7 @@ final class NodeExits {
                                         .map(fault -> "; fault " + fault.describe() + " may be the cause")
                                         .orElse("")));
             } else {
-                Ruling ruling = clause.map(Ruling::permitted).orElse(Ruling.FORBIDDEN);
+                Ruling ruling = excuse.map(Ruling::permitted).orElse(Ruling.FORBIDDEN);
                 findings.accept(Anomaly.of(AnomalyKind.NODE_EXIT, ruling, exit.name(), () -> text, exit.exitedEvent()));
             }
         }

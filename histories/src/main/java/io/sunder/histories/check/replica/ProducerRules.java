@@ -1,6 +1,7 @@
 package io.sunder.histories.check.replica;
 
 import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.history.Contract;
@@ -144,8 +145,10 @@ final class ProducerRules {
     private void duplicate(LogBatch original, LogBatch copy, boolean mayBeForgotten) {
         Ruling ruling = Ruling.permittedIf(
                 mayBeForgotten,
-                "producer.id.expiration.ms=" + contract.lifetimes().producerIdMs()
-                        + ": the broker may have forgotten the producer");
+                new Setting(
+                        "producer.id.expiration.ms",
+                        contract.lifetimes().producerIdMs(),
+                        "the broker may have forgotten the producer"));
         String text = "the batches at offsets " + original.firstOffset() + " and " + copy.firstOffset()
                 + " have the same producer id " + copy.producerId() + ", epoch " + copy.producerEpoch()
                 + ", sequence number " + copy.sequence() + " and checksum";
@@ -230,7 +233,7 @@ final class ProducerRules {
     private Ruling lossOfMarker(Appended first, Appended next) {
         return Ruling.permittedIf(
                         contract.uncleanLeaderElection() && next.batch.leaderEpoch() > first.batch.leaderEpoch(),
-                        "unclean-leader-election=true: an election may have removed the marker")
+                        new Setting("unclean-leader-election", "true", "an election may have removed the marker"))
                 .or(() -> next.missingOffsets > first.missingOffsets
                         ? Ruling.undecided(transaction(first) + " of " + partition
                                 + " has no marker, unless that is in a segment that was not dumped")

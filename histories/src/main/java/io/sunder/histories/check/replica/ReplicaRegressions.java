@@ -9,6 +9,8 @@ import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.index.ReplicaOffsets;
+import io.sunder.histories.check.rule.Excuse.InjectedFault;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.ReplicaLosses;
@@ -152,7 +154,9 @@ public final class ReplicaRegressions {
     static Ruling ruling(PartitionCheck partition, LostRecords lost) {
         int first = firstUncompacted(partition, lost);
         if (first == lost.count()) {
-            return Ruling.permitted("cleanup-policy=compact").asNormal();
+            return Ruling.permitted(
+                            new Setting("cleanup-policy", "compact", "the log cleaner may have removed the records"))
+                    .asNormal();
         }
         long offset = lost.offsets().getLong(first);
         OptionalInt row = partition
@@ -170,8 +174,10 @@ public final class ReplicaRegressions {
                 .nodes()
                 .diskFault(lost.replica(), lost.observedAt(), lost.event())
                 .filter(fault -> !lost.replaced())
-                .map(fault -> Ruling.permitted("fault " + fault.id() + " (" + fault.kind()
-                                + ") destroyed it on this replica's disk, and the other replicas have it")
+                .map(fault -> Ruling.permitted(new InjectedFault(
+                                fault,
+                                "fault " + fault.id()
+                                        + " destroyed it on this replica's disk, and the other replicas have it"))
                         .asNormal())
                 .orElse(Ruling.FORBIDDEN));
     }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,7 @@ public final class Ages {
     public Ruling ofRemoval(String setting, long limitMs, long sendEvent, long removedEvent) {
         String limit = setting + "=" + limitMs;
         if (mayReach(limitMs, sendEvent, removedEvent)) {
-            return Ruling.permitted(limit + ": the record may have expired");
+            return Ruling.permitted(new Setting(setting, limitMs, "the record may have expired"));
         }
         if (!history.times().advances()) {
             return Ruling.undecided(limit + ", but the history has no times");

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.EventIndex;
 import java.util.concurrent.TimeUnit;
 
@@ -25,15 +26,8 @@ public final class CommittedOffsets {
      * @param detectedEvent index of the event that reveals the loss
      */
     public Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
-        if (partition.history().faults().topicDeletionEvent(partition.index().name()) < detectedEvent) {
-            return Ruling.permitted("recreate-topic: the coordinator removes the offsets of a deleted topic")
-                    .asNormal();
-        }
-        if (partition.timeline().mayHaveBeenRecreated(committedEvent, detectedEvent)) {
-            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete")
-                    .asNormal();
-        }
-        return InternalTopic.consumerOffsets(partition).loss(writtenEvent, committedEvent, detectedEvent);
+        return RequestedDeletions.ofGroupState(partition, committedEvent, detectedEvent)
+                .or(() -> InternalTopic.consumerOffsets(partition).loss(writtenEvent, committedEvent, detectedEvent));
     }
 
     /**
@@ -43,8 +37,10 @@ public final class CommittedOffsets {
         long retentionMs = partition.contract().lifetimes().committedOffsetMs();
         return Ruling.permittedIf(
                         new Ages(partition.history()).mayReach(retentionMs, committedEvent, detectedEvent),
-                        "offsets.retention.minutes=" + TimeUnit.MILLISECONDS.toMinutes(retentionMs)
-                                + ": the group's offsets may have expired")
+                        new Setting(
+                                "offsets.retention.minutes",
+                                TimeUnit.MILLISECONDS.toMinutes(retentionMs),
+                                "the group's offsets may have expired"))
                 .asNormal();
     }
 

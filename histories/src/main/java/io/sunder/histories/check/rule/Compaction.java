@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.Contract.Isolation;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Compaction {
     private static final long UNKEYED = Event.NO_RECORD_KEY;
-    static final Ruling SUPERSEDED =
-            Ruling.permitted("cleanup-policy=compact: older records with the same key may be removed");
+    static final Ruling SUPERSEDED = Ruling.permitted(
+            new Setting("cleanup-policy", "compact", "older records with the same key may be removed"));
 
     private final PartitionEvidence partition;
     private final Records records;
@@ -81,8 +82,7 @@ final class Compaction {
         boolean superseded = offset == Event.UNKNOWN_OFFSET || successors.mayReplace(row, offset, removedEvent);
         Ruling removal = superseded ? SUPERSEDED : expiredTombstone(contract, row, offset, detectedEvent, removedEvent);
         long lagMs = contract.lifetimes().uncompactedMs();
-        Ruling byLag = ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent);
-        return byLag.isStricterThan(removal) ? byLag : removal;
+        return removal.and(() -> ages.ofRemoval("min.compaction.lag.ms", lagMs, records.invoked(row), removedEvent));
     }
 
     /**

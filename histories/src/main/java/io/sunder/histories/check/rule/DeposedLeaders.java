@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.EndOffsets;
+import io.sunder.histories.check.rule.Excuse.LeaderChange;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -90,7 +91,7 @@ final class DeposedLeaders {
      */
     static Ruling ofEarlierLeader(PartitionEvidence partition, Election election, long byEvent, String clause) {
         if (election.wasObserved()) {
-            return Ruling.permitted(clause + ": " + election.describe());
+            return Ruling.permitted(new LeaderChange(election, clause));
         }
         return partition.history().faults().all().stream().anyMatch(fault -> fault.beginIndex() < byEvent)
                 ? Ruling.undecided(clause + ", and the history does not record every election")
@@ -114,9 +115,7 @@ final class DeposedLeaders {
                                         || timeline.mayHaveLeftIsr(node, election, committedEvent))
                                 && knewBy(node, election) > response.requestEvent()
                                 && !partition.nodes().wasStopped(node, response.requestEvent(), response.event()));
-        return possible
-                ? Ruling.permitted("a deposed leader may return a stale end offset: " + election.describe()
-                        + ", and nothing shows that the old leader knew")
-                : Ruling.FORBIDDEN;
+        return Ruling.permittedIf(
+                possible, new LeaderChange(election, "a deposed leader may return a stale end offset until it knows"));
     }
 }

@@ -6,6 +6,7 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.rule.Excuse.LeaderChange;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -115,12 +116,12 @@ public final class EndOffsetBounds {
      */
     private Ruling ofLowerLogStart(Commitment higher, EndOffsets.Response response) {
         long writtenAfterEvent = losses.writtenAfter(higher.endOffset());
-        return Ruling.permittedIf(
-                cleanup.retention(higher.endOffset() - 1, higher.event()).isPermitted()
-                        && partition.timeline().leaderChanges().stream()
-                                .anyMatch(election -> election.observedEvent() > writtenAfterEvent
-                                        && election.earliestEvent() <= response.event()),
-                "the previous leader may have deleted the start of an open transaction");
+        return Ruling.anyOf(partition.timeline().leaderChanges().stream()
+                        .filter(election -> election.observedEvent() > writtenAfterEvent
+                                && election.earliestEvent() <= response.event())
+                        .map(election -> Ruling.permitted(new LeaderChange(
+                                election, "the previous leader may have deleted the start of an open transaction"))))
+                .and(() -> cleanup.retention(higher.endOffset() - 1, higher.event()));
     }
 
     /** Rules on a final read that ended before a record: an open transaction may have held it back. */

@@ -76,8 +76,7 @@ final class KeptRecords {
                 : servers.between(fromEvent, claim.toEvent, oneLog ? sendEvent : EventIndex.NONE);
         return Ruling.anyOf(terms.stream().map(term -> {
             Ruling entitled = term.untilEvent() < claim.toEvent ? entitlement.apply(term.untilEvent()) : atBest;
-            Ruling possible = entitled.isForbidden() ? entitled : onReplica(term, claim);
-            return possible.isStricterThan(entitled) ? possible : entitled;
+            return entitled.and(() -> onReplica(term, claim, entitled));
         }));
     }
 
@@ -113,11 +112,12 @@ final class KeptRecords {
         return replicas;
     }
 
-    private Ruling onReplica(Term term, Claim claim) {
+    /** Returns the ruling {@code entitled}, unless later reads refute it, or may do so. */
+    private Ruling onReplica(Term term, Claim claim, Ruling entitled) {
         if (term.node() < 0 ? allReplicasShow(claim) : replicaShows(term.node(), claim)) {
             return Ruling.FORBIDDEN;
         }
-        Ruling ruling = term.observed() ? Ruling.permitted("no later read refutes it") : unobservedElection();
+        Ruling ruling = term.observed() ? entitled : unobservedElection();
         for (ReaderSpan span : partition.index().readerSpans()) {
             long receivedEvent = span.fetchedAfterEvent() > claim.toEvent ? receivedBy(span, claim) : EventIndex.NEVER;
             if (receivedEvent == EventIndex.NEVER || term.node() == ServingReplicas.ANY) {

@@ -5,6 +5,7 @@ import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
@@ -38,7 +39,7 @@ public final class Losses {
     /** Rules on a record that is no longer at its offset; {@code detectedEvent} shows that. */
     public Ruling ofRecord(int row, long detectedEvent) {
         if (partition.acks(row) == Acks.NONE && records.sent(row) && !records.wasRead(row)) {
-            return Ruling.permitted("acks=0: delivery is not guaranteed");
+            return Ruling.permitted(new Setting("acks", 0, "delivery is not guaranteed"));
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
         return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
@@ -130,8 +131,7 @@ public final class Losses {
         }
         Ruling removal = ofRecord(survivor, detectedEvent)
                 .or(() -> beforeRestoration(survivor, detectedEvent, truncations.escaped()));
-        Ruling restoration = ofRecord(other, records.lastRead(survivor));
-        return removal.isStricterThan(restoration) ? removal : restoration;
+        return ofRecord(other, records.lastRead(survivor)).and(() -> removal);
     }
 
     /** Returns whether a record that was read may have been removed before another was acknowledged at its offset. */

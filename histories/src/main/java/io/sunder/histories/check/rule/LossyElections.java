@@ -1,6 +1,11 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Excuse.ElectionRequest;
+import io.sunder.histories.check.rule.Excuse.LostCopies;
+import io.sunder.histories.check.rule.Excuse.Permission;
+import io.sunder.histories.check.rule.Excuse.Setting;
+import io.sunder.histories.check.rule.Excuse.Truncated;
 import io.sunder.histories.check.timeline.ContractTimeline;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -12,9 +17,11 @@ import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -171,16 +178,24 @@ public final class LossyElections {
     }
 
     private Ruling unclean(Election election) {
-        boolean requested = requests().anyMatch(request -> isResultOf(request, election));
-        if (!mayBeUnclean(election) || !(allowsUnclean(election) || requested)) {
+        Optional<Permission> permission = allowsUnclean(election)
+                ? Optional.of(new Setting("unclean-leader-election", "true", election.describe()))
+                : requests()
+                        .filter(request -> isResultOf(request, election))
+                        .findFirst()
+                        .map(request -> new ElectionRequest(request, election.describe()));
+        if (!mayBeUnclean(election) || permission.isEmpty()) {
             return Ruling.FORBIDDEN;
         }
-        String clause =
-                allowsUnclean(election) ? "unclean-leader-election=true: " : "an unclean election was requested: ";
         return isUnclean(election)
-                ? Ruling.permitted(clause + election.describe())
+                ? truncated(election, permission.get())
                 : Ruling.undecided(
-                        clause + election.describe() + ", and the history does not show the ISR at that moment");
+                        permission.get().describe() + ", and the history does not show the ISR at that moment");
+    }
+
+    /** Permits the loss of what an election has removed from this partition. */
+    Ruling truncated(Election election, Permission permission) {
+        return Ruling.permitted(new Truncated(timeline.name(), election, permission));
     }
 
     /**
@@ -214,10 +229,11 @@ public final class LossyElections {
         long returnedEvent = election.afterOffline()
                 ? EventIndex.NEVER
                 : lostData(leader, election).orElseThrow().endEventOrNever();
-        Set<Integer> lost = new TreeSet<>();
+        Map<Integer, RecordedFault> faults = new TreeMap<>();
+        Set<Integer> lost = faults.keySet();
         Set<Integer> failed = new TreeSet<>();
         for (int node : timeline.replicas()) {
-            lostData(node, election).ifPresent(fault -> lost.add(node));
+            lostData(node, election).ifPresent(fault -> faults.put(node, fault));
             if (lost.contains(node) || crashed(node, election, returnedEvent)) {
                 failed.add(node);
             }
@@ -240,21 +256,10 @@ public final class LossyElections {
                                     + election.describe())
                     : Ruling.FORBIDDEN;
         }
-        return Ruling.permitted(describeLoss(election, lost, failed.size()));
-    }
-
-    /** The part before the colon appears in the verdict's first line. */
-    private String describeLoss(Election election, Set<Integer> lost, int failed) {
-        int replicas = Math.max(failed, contracts.weakest().replicationFactor());
-        String faults = lost.stream()
-                .map(node -> lostData(node, election).orElseThrow().kind())
-                .distinct()
-                .collect(Collectors.joining(" and "));
-        return faults + " on " + lost.size() + " of " + replicas + (replicas == 1 ? " replica" : " replicas")
-                + (failed > lost.size() ? " and a crash of " + (failed - lost.size()) + " more" : "")
-                + ", without " + prevention(election, failed, replicas) + ": the data on "
-                + lost.stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
-                + " was deleted or corrupted, and no other replica could be elected (KIP-966)";
+        int replicas = Math.max(failed.size(), contracts.weakest().replicationFactor());
+        return truncated(
+                election,
+                new LostCopies(faults, failed.size(), replicas, prevention(election, failed.size(), replicas)));
     }
 
     /** Returns the settings with which committed records survive the failure of that many replicas. */

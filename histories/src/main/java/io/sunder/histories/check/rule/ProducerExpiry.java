@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Level;
 import io.sunder.histories.check.rule.CommittedPrefix.Scope;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.history.read.Event;
 import java.util.stream.IntStream;
 
@@ -64,7 +65,7 @@ final class ProducerExpiry {
                 .producerIdMs();
         return Ruling.permittedIf(
                 ages.mayReach(expirationMs, records.invoked(lastRow), writtenEvent),
-                "producer.id.expiration.ms=" + expirationMs + ": the broker may have forgotten the producer");
+                new Setting("producer.id.expiration.ms", expirationMs, "the broker may have forgotten the producer"));
     }
 
     private long writtenBy(long offset, long detectedEvent) {

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.rule.Excuse.LeaderChange;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
 
@@ -72,8 +73,8 @@ public final class ReplicaLosses {
                 .map(Truncation::election)
                 .filter(election -> election.to() != replica || election.afterMissedEpochs())
                 .map(election -> election.wasObserved()
-                        ? Ruling.permitted("a follower adopts the new leader's high watermark, which may lag: "
-                                + election.describe())
+                        ? Ruling.permitted(new LeaderChange(
+                                election, "a follower adopts the new leader's high watermark, which may lag"))
                         : unobservedLeader()));
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.ContractTimeline.Period;
 import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
@@ -56,7 +57,8 @@ final class Retention {
         return period.contract()
                 .retentionLimits()
                 .map(limits -> bySize(limits, offset, lastEvent).or(() -> byTime(limits, sendEvent, lastEvent)))
-                .orElse(Ruling.permitted("retention=limited: the oldest records may have been deleted"));
+                .orElse(Ruling.permitted(
+                        new Setting("retention", "limited", "the oldest records may have been deleted")));
     }
 
     private Ruling bySize(RetentionLimits limits, long offset, long deadlineEvent) {
@@ -65,7 +67,8 @@ final class Retention {
         }
         String setting = "retention.bytes=" + limits.retentionBytes();
         if (limits.mayDeleteBySize(bounds().maxEntries - (offset + 1) - sendsAfter(deadlineEvent))) {
-            return Ruling.permitted(setting + ": the later records may have reached the limit");
+            return Ruling.permitted(new Setting(
+                    "retention.bytes", limits.retentionBytes(), "the later records may have reached the limit"));
         }
         return partition.history().recordsSends() || partition.finalRead().isPresent()
                 ? Ruling.FORBIDDEN

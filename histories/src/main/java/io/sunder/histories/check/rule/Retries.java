@@ -1,6 +1,8 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse.AbandonedSend;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import java.util.Collections;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Retries {
     /** The ruling on a duplicate of a producer that retries without idempotence. */
     public static final Ruling WITHOUT_IDEMPOTENCE =
-            Ruling.permitted("idempotence=false: a retry may write a record twice");
+            Ruling.permitted(withoutIdempotence("a retry may write a record twice"));
 
     private final PartitionEvidence partition;
     private final Records records;
@@ -47,21 +49,24 @@ public final class Retries {
     public Ruling duplicate(int row, long detectedEvent) {
         return (mayRetry(row) ? WITHOUT_IDEMPOTENCE : Ruling.FORBIDDEN)
                 .or(() -> earlierAbandonedSend(row, detectedEvent)
-                        .map(earlier -> Ruling.permitted(
-                                "a send had failed: its producer gave up on value " + partition.value(earlier) + " ("
-                                        + partition.history().times().describe(records.completed(earlier))
-                                        + "), and may resend the records that were in flight after it (KAFKA-14034)"))
+                        .map(earlier -> Ruling.permitted(new AbandonedSend(
+                                partition.value(earlier).toString(),
+                                partition.history().times().describe(records.completed(earlier)))))
                         .orElse(Ruling.FORBIDDEN))
                 .or(() -> expiry.ofDuplicate(row, detectedEvent));
     }
 
     /** Rules on a record that was written after a record that its producer sent later. */
     public Ruling overtaken(int row) {
-        return Ruling.permittedIf(mayRetry(row), "idempotence=false: a retry may be written after later sends")
+        return Ruling.permittedIf(mayRetry(row), withoutIdempotence("a retry may be written after later sends"))
                 .or(() -> Ruling.permittedIf(
                         (!records.acked(row) || partition.acks(row) == Acks.NONE) && !isIdempotent(row),
-                        "idempotence=false: a request without a response may arrive after later ones"))
+                        withoutIdempotence("a request without a response may arrive after later ones")))
                 .or(() -> expiry.ofOvertaken(row));
+    }
+
+    private static Setting withoutIdempotence(String effect) {
+        return new Setting("idempotence", "false", effect);
     }
 
     private boolean mayRetry(int row) {

@@ -1,9 +1,12 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.rule.Excuse.MissingEvidence;
+import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -13,10 +16,10 @@ import java.util.stream.Stream;
  *
  * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
  *
- * @param reason the clause that permits the observation, or the evidence that is missing; empty if it is forbidden
- * @param role {@code NORMAL} if no guarantee is broken where the reason applies, and otherwise {@code BREACH}
+ * @param excuse what permits the observation, or the evidence that is missing; empty if it is forbidden
+ * @param role {@code NORMAL} if no guarantee is broken where the excuse applies, and otherwise {@code BREACH}
  */
-public record Ruling(Answer answer, String reason, Role role) implements Judgement {
+public record Ruling(Optional<Excuse> excuse, Role role) implements Judgement {
     /** The possible answers, from the most lenient to the strictest. */
     public enum Answer {
         PERMITTED,
@@ -25,19 +28,19 @@ public record Ruling(Answer answer, String reason, Role role) implements Judgeme
         FORBIDDEN
     }
 
-    public static final Ruling FORBIDDEN = new Ruling(Answer.FORBIDDEN, "", Role.BREACH);
+    public static final Ruling FORBIDDEN = new Ruling(Optional.empty(), Role.BREACH);
 
-    public static Ruling permitted(String clause) {
-        return new Ruling(Answer.PERMITTED, clause, Role.BREACH);
+    public static Ruling permitted(Permission permission) {
+        return new Ruling(Optional.of(permission), Role.BREACH);
     }
 
     public static Ruling undecided(String missingEvidence) {
-        return new Ruling(Answer.UNDECIDED, missingEvidence, Role.BREACH);
+        return new Ruling(Optional.of(new MissingEvidence(missingEvidence)), Role.BREACH);
     }
 
-    /** Returns a permission with the clause if the condition holds, and otherwise {@link #FORBIDDEN}. */
-    public static Ruling permittedIf(boolean condition, String clause) {
-        return condition ? permitted(clause) : FORBIDDEN;
+    /** Returns the permission if the condition holds, and otherwise {@link #FORBIDDEN}. */
+    public static Ruling permittedIf(boolean condition, Permission permission) {
+        return condition ? permitted(permission) : FORBIDDEN;
     }
 
     /** Returns the most lenient of several alternative explanations, and of equal ones the first. */
@@ -58,37 +61,57 @@ public record Ruling(Answer answer, String reason, Role role) implements Judgeme
         return isStricterThan(other) ? other : this;
     }
 
+    /** Returns this ruling, or that on a further condition of the same explanation if it is stricter. */
+    public Ruling and(Supplier<Ruling> condition) {
+        if (isForbidden()) {
+            return this;
+        }
+        Ruling other = condition.get();
+        return other.isStricterThan(this) ? other : this;
+    }
+
+    /** Returns this ruling, unless other evidence refutes its excuse. */
+    public Ruling unless(BooleanSupplier refuted) {
+        return isForbidden() || refuted.getAsBoolean() ? FORBIDDEN : this;
+    }
+
     /**
      * Returns this ruling for an explanation that is normal operation, such as retention. No requirement forbids that.
      */
     public Ruling asNormal() {
-        return isForbidden() ? this : new Ruling(answer, reason, Role.NORMAL);
+        return isForbidden() ? this : new Ruling(excuse, Role.NORMAL);
+    }
+
+    public Answer answer() {
+        if (excuse.isEmpty()) {
+            return Answer.FORBIDDEN;
+        }
+        return excuse.get() instanceof Permission ? Answer.PERMITTED : Answer.UNDECIDED;
     }
 
     public boolean isStricterThan(Ruling other) {
-        return answer.compareTo(other.answer) > 0;
+        return answer().compareTo(other.answer()) > 0;
     }
 
     public boolean isPermitted() {
-        return answer == Answer.PERMITTED;
+        return answer() == Answer.PERMITTED;
     }
 
     public boolean isForbidden() {
-        return answer == Answer.FORBIDDEN;
+        return excuse.isEmpty();
     }
 
     @Override
     public AnomalyClass anomalyClass() {
-        return switch (answer) {
+        return switch (answer()) {
             case PERMITTED -> AnomalyClass.ALLOWED;
             case UNDECIDED -> AnomalyClass.UNDECIDED;
             case FORBIDDEN -> AnomalyClass.VIOLATION;
         };
     }
 
-    /** Returns the reason, unless the observation is forbidden. */
     @Override
     public Optional<String> clause() {
-        return isForbidden() ? Optional.empty() : Optional.of(reason);
+        return excuse.map(Excuse::describe);
     }
 }

@@ -4,9 +4,13 @@ import io.sunder.histories.check.index.GroupProgress.RedeliveryAfterAck;
 import io.sunder.histories.check.index.ShareFetches;
 import io.sunder.histories.check.index.ShareFetches.Acquisition;
 import io.sunder.histories.check.index.ShareFetches.Unanswered;
+import io.sunder.histories.check.rule.Excuse.InjectedFault;
+import io.sunder.histories.check.rule.Excuse.Setting;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Rules on the deliveries of a share group (KIP-932). An acknowledgement is replicated before the broker responds. The
@@ -29,15 +33,12 @@ public final class ShareDeliveries {
     public Ruling redelivery(RedeliveryAfterAck record) {
         long acknowledged = record.acknowledged();
         long fetchedAfter = record.fetchedAfter();
-        if (partition.timeline().mayHaveBeenRecreated(acknowledged, record.event())) {
-            return Ruling.permitted("the topic was deleted and recreated, so its old offsets are obsolete")
-                    .asNormal();
-        }
-        return InternalTopic.shareGroupState(partition)
-                .loss(acknowledged, acknowledged, record.event())
-                .or(() -> Ruling.permittedIf(
-                        disturbedFetches(Math.min(fetchedAfter, acknowledged), Math.max(fetchedAfter, acknowledged)),
-                        "a fault may have delayed the fetch response until its lock had ended"))
+        return RequestedDeletions.ofGroupState(partition, acknowledged, record.event())
+                .or(() -> InternalTopic.shareGroupState(partition).loss(acknowledged, acknowledged, record.event()))
+                .or(() -> disturbance(Math.min(fetchedAfter, acknowledged), Math.max(fetchedAfter, acknowledged))
+                        .map(fault -> Ruling.permitted(new InjectedFault(
+                                fault, "the fault may have delayed the fetch response until its lock had ended")))
+                        .orElse(Ruling.FORBIDDEN))
                 .or(() -> Ruling.anyOf(partition.timeline().elections().stream()
                         .filter(election -> election.earliestEvent() <= acknowledged
                                 && deposed.steppedDownBy(election) > fetchedAfter)
@@ -64,7 +65,8 @@ public final class ShareDeliveries {
                 .toList();
         // An acquisition that may precede the send may be that of another record at this offset.
         if (acquisitions.stream().anyMatch(one -> one.deliveryCount() >= limit && one.eventsBefore() > sentEvent)) {
-            return Ruling.permitted("the trace shows that the record reached the delivery count limit of " + limit);
+            return Ruling.permitted(
+                    new Setting("delivery-count-limit", limit, "the trace shows that the record reached the limit"));
         }
         long maxAttempts =
                 acquisitions.stream().mapToInt(Acquisition::deliveryCount).max().orElse(0)
@@ -75,7 +77,8 @@ public final class ShareDeliveries {
             return Ruling.undecided("the trace does not show whether the record reached the delivery count limit of "
                     + limit + ": it may have been acquired up to " + maxAttempts + " times");
         }
-        return !fetches.isCompleteUntil(detectedEvent) && disturbedFetches(sentEvent, detectedEvent)
+        return !fetches.isCompleteUntil(detectedEvent)
+                        && disturbance(sentEvent, detectedEvent).isPresent()
                 ? Ruling.undecided("fetch responses may have been lost until the record reached the delivery count"
                         + " limit, and there is no complete trace of them")
                 : Ruling.FORBIDDEN;
@@ -87,10 +90,12 @@ public final class ShareDeliveries {
         return deadEvent < request.eventsBefore() || deadEvent >= event;
     }
 
-    private boolean disturbedFetches(long fromEvent, long toEvent) {
+    /** Returns a fault that may have delayed or dropped fetch responses between two events. */
+    private Optional<RecordedFault> disturbance(long fromEvent, long toEvent) {
         return partition.history().faults().all().stream()
                 .filter(fault -> fault.overlaps(fromEvent, toEvent))
-                .anyMatch(fault ->
-                        fault.effects().partitionsClients() || fault.effects().any(Effect.PAUSE, Effect.SLOWDOWN));
+                .filter(fault ->
+                        fault.effects().partitionsClients() || fault.effects().any(Effect.PAUSE, Effect.SLOWDOWN))
+                .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.BinarySearch;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.read.Event;
@@ -122,8 +123,7 @@ final class StableOffsets {
             return Ruling.FORBIDDEN;
         }
         if (!partition.history().expectations().complete()) {
-            return Ruling.permitted(
-                    "isolation=read_committed: a transaction omitted from the slice may have held back the end offset");
+            return heldBackBy("a transaction omitted from the slice");
         }
         int sent = sentBy(sentByEvent);
         int candidate = sent == 0 ? Records.NONE : openLongest.getInt(sent - 1);
@@ -148,7 +148,12 @@ final class StableOffsets {
     }
 
     private Ruling clause(int row) {
-        return Ruling.permitted("isolation=read_committed: the transaction of value " + partition.value(row) + " of "
-                + partition.history().clients().producer(records.process(row)) + " may have held back the end offset");
+        return heldBackBy("the transaction of value " + partition.value(row) + " of "
+                + partition.history().clients().producer(records.process(row)));
+    }
+
+    private static Ruling heldBackBy(String transaction) {
+        return Ruling.permitted(
+                new Setting("isolation", "read_committed", transaction + " may have held back the end offset"));
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.ReplicaOffsets;
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.LossyElections.Loss;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -245,10 +246,14 @@ final class Truncations {
                     : Ruling.FORBIDDEN;
         }
         return election.changesLeader()
-                ? Ruling.permitted("acks=1: " + election.describe())
+                ? lossy.truncated(election, new Setting("acks", 1, election.describe()))
                 : lossy.lostAppends(election)
-                        .map(fault -> Ruling.permitted(
-                                "acks=1: fault " + fault.describe() + " destroyed data on the leader's disk"))
+                        .map(fault -> lossy.truncated(
+                                election,
+                                new Setting(
+                                        "acks",
+                                        1,
+                                        "fault " + fault.describe() + " destroyed data on the leader's disk")))
                         .orElse(Ruling.FORBIDDEN);
     }
 }

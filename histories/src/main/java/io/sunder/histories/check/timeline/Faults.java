@@ -10,7 +10,6 @@ import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -274,24 +273,21 @@ public final class Faults {
      * or 0.
      */
     public long deletedBefore(String partition, long event) {
-        return deletedBefore(partition, EventIndex.NONE, event);
+        return deletion(partition, EventIndex.NONE, event)
+                .map(fault -> fault.effects().deletedBefore(partition))
+                .orElse(0L);
     }
 
     /**
-     * Like {@link #deletedBefore(String, long)}, without the deletions that had taken effect before {@code sinceEvent}.
+     * Returns the request that deletes the most records of a partition, among those that began before an event and had
+     * not taken effect before {@code sinceEvent}.
      */
-    public long deletedBefore(String partition, long sinceEvent, long event) {
-        long offset = 0;
-        for (Collection<RecordedFault> faults : List.of(ended, active.values())) {
-            for (RecordedFault fault : faults) {
-                long doneEvent = fault.witnessEvent().orElse(fault.endEventOrNever());
-                boolean over = fault.witness().isPresent() && doneEvent < sinceEvent;
-                offset = fault.beginIndex() < event && !over
-                        ? Math.max(offset, fault.effects().deletedBefore(partition))
-                        : offset;
-            }
-        }
-        return offset;
+    public Optional<RecordedFault> deletion(String partition, long sinceEvent, long event) {
+        return Stream.concat(ended.stream(), active.values().stream())
+                .filter(fault -> fault.beginIndex() < event && fault.effects().deletedBefore(partition) > 0)
+                .filter(fault ->
+                        fault.witness().isEmpty() || fault.witnessEvent().orElse(fault.endEventOrNever()) >= sinceEvent)
+                .max(Comparator.comparingLong(fault -> fault.effects().deletedBefore(partition)));
     }
 
     /**
@@ -300,17 +296,20 @@ public final class Faults {
      * without a witness has requested none.
      */
     public long topicDeletionEvent(String partition) {
+        return topicDeletion(partition).map(RecordedFault::beginIndex).orElse(EventIndex.NEVER);
+    }
+
+    /** Returns the first fault that may have deleted a partition's topic. */
+    public Optional<RecordedFault> topicDeletion(String partition) {
         if (!hasTopicDeletion) {
-            return EventIndex.NEVER;
+            return Optional.empty();
         }
         return all.stream()
                 .filter(fault -> fault.effects().on(partition, Effect.TOPIC_DELETION))
                 .filter(fault -> fault.tookEffect()
                         || fault.endIndex().isEmpty()
                         || fault.problem().isPresent())
-                .mapToLong(RecordedFault::beginIndex)
-                .min()
-                .orElse(EventIndex.NEVER);
+                .min(Comparator.comparingLong(RecordedFault::beginIndex));
     }
 
     /** Returns all faults in order of injection. */

@@ -6,6 +6,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.Excuse.InjectedFault;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.TopicIncarnations;
 import io.sunder.histories.history.read.Event;
@@ -100,12 +101,17 @@ public final class DirtyReads {
     private Ruling lateAttempt(int row, Send send) {
         String name = send.partition.name();
         Records old = send.partition.records();
-        return Ruling.permittedIf(
-                TopicIncarnations.kafkaName(name).equals(TopicIncarnations.kafkaName(partition.name()))
-                        && partition.history().faults().topicDeletionEvent(name) < records.firstRead(row)
-                        && !old.failed(send.row)
-                        && old.offset(send.row) != records.offset(row),
-                "recreate-topic: a delayed request may write to the new topic of that name");
+        boolean possible = TopicIncarnations.kafkaName(name).equals(TopicIncarnations.kafkaName(partition.name()))
+                && !old.failed(send.row)
+                && old.offset(send.row) != records.offset(row);
+        return partition
+                .history()
+                .faults()
+                .topicDeletion(name)
+                .filter(fault -> possible && fault.beginIndex() < records.firstRead(row))
+                .map(fault -> Ruling.permitted(
+                        new InjectedFault(fault, "a delayed request may write to the new topic of that name")))
+                .orElse(Ruling.FORBIDDEN);
     }
 
     private Optional<Send> sentElsewhere(long value) {

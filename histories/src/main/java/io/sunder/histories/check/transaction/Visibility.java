@@ -1,5 +1,6 @@
 package io.sunder.histories.check.transaction;
 
+import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Isolation;
@@ -12,13 +13,13 @@ public final class Visibility {
     public static Ruling abortedRead(Contract contract) {
         return Ruling.permittedIf(
                 contract.isolation() == Isolation.READ_UNCOMMITTED,
-                "isolation=read_uncommitted: aborted records are visible");
+                new Setting("isolation", "read_uncommitted", "aborted records are visible"));
     }
 
     /** Rules on the read of a record before its transaction requested the commit. */
     public static Ruling precommittedRead(Contract contract) {
         return Ruling.permittedIf(
                 contract.isolation() == Isolation.READ_UNCOMMITTED,
-                "isolation=read_uncommitted: records of open transactions are visible");
+                new Setting("isolation", "read_uncommitted", "records of open transactions are visible"));
     }
 }

@@ -1,0 +1,155 @@
+package io.sunder.histories.check.rule;
+
+import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.ContractJson;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The reason why an observation is not a violation. It holds the setting, the injected fault or the election that
+ * decided, or names the evidence that is missing. What a broker did permits no loss by itself: a {@link Truncated} log
+ * needs a permission of its own.
+ */
+public sealed interface Excuse {
+    /** Returns the excuse as a clause for the user. No decision reads it. */
+    String describe();
+
+    /** An excuse that the evidence proves. */
+    sealed interface Permission extends Excuse {
+        /** Returns a few words for the first line of a verdict, such as {@code enable.idempotence=false}. */
+        String grounds();
+    }
+
+    /** The observation is legal only if something happened that the history neither shows nor rules out. */
+    record MissingEvidence(String what) implements Excuse {
+        @Override
+        public String describe() {
+            return what;
+        }
+    }
+
+    /**
+     * A setting that was in force.
+     *
+     * @param name a field of the contract, or the name of a Kafka setting or of a scenario's key
+     * @param effect what the setting permits here
+     */
+    record Setting(String name, String value, String effect) implements Permission {
+        public Setting(String name, long value, String effect) {
+            this(name, Long.toString(value), effect);
+        }
+
+        @Override
+        public String grounds() {
+            return ContractJson.kafkaName(name) + "=" + value;
+        }
+
+        @Override
+        public String describe() {
+            return name + "=" + value + ": " + effect;
+        }
+    }
+
+    /** A fault that was injected, and what it permits here. */
+    record InjectedFault(RecordedFault fault, String effect) implements Permission {
+        @Override
+        public String grounds() {
+            return fault.kind();
+        }
+
+        @Override
+        public String describe() {
+            return grounds() + ": " + effect;
+        }
+    }
+
+    /** A fault that requested an unclean election, as an administrator can whatever the topic's settings are. */
+    record ElectionRequest(RecordedFault fault, String effect) implements Permission {
+        @Override
+        public String grounds() {
+            return "an unclean election was requested";
+        }
+
+        @Override
+        public String describe() {
+            return grounds() + ": " + effect;
+        }
+    }
+
+    /**
+     * Faults that left no replica with all committed records that could be elected.
+     *
+     * @param faults the fault that destroyed a replica's data, by node id in ascending order
+     * @param failed the number of replicas that lost data or crashed
+     * @param replicas the number of all replicas
+     * @param prevention the settings with which the records would have survived
+     */
+    record LostCopies(Map<Integer, RecordedFault> faults, int failed, int replicas, String prevention)
+            implements Permission {
+        @Override
+        public String grounds() {
+            int crashed = failed - faults.size();
+            return faults.values().stream().map(RecordedFault::kind).distinct().collect(Collectors.joining(" and "))
+                    + " on " + faults.size() + " of " + replicas + (replicas == 1 ? " replica" : " replicas")
+                    + (crashed > 0 ? " and a crash of " + crashed + " more" : "") + ", without " + prevention;
+        }
+
+        @Override
+        public String describe() {
+            return grounds() + ": the data on "
+                    + faults.keySet().stream().map(node -> "broker-" + node).collect(Collectors.joining(", "))
+                    + " was deleted or corrupted, and no other replica could be elected (KIP-966)";
+        }
+    }
+
+    /**
+     * The truncation of one partition's log by one election.
+     *
+     * @param partition the partition that was truncated, which may be that of an internal topic
+     * @param permission the setting or the faults that allow the election to lose the data
+     */
+    record Truncated(String partition, Election election, Permission permission) implements Permission {
+        @Override
+        public String grounds() {
+            return permission.grounds();
+        }
+
+        @Override
+        public String describe() {
+            return permission.describe();
+        }
+    }
+
+    /** An outdated response that Kafka's protocol permits after any election. It excuses no loss. */
+    record LeaderChange(Election election, String effect) implements Permission {
+        @Override
+        public String grounds() {
+            return effect;
+        }
+
+        @Override
+        public String describe() {
+            return effect + ": " + election.describe();
+        }
+    }
+
+    /**
+     * A send on which its producer gave up, which ends idempotence (Javadoc of {@code KafkaProducer}).
+     *
+     * @param value the value that was sent
+     * @param completion describes the event at which the send failed
+     */
+    record AbandonedSend(String value, String completion) implements Permission {
+        @Override
+        public String grounds() {
+            return "a send had failed";
+        }
+
+        @Override
+        public String describe() {
+            return grounds() + ": its producer gave up on value " + value + " (" + completion
+                    + "), and may resend the records that were in flight after it (KAFKA-14034)";
+        }
+    }
+}
