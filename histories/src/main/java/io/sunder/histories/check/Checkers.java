@@ -10,25 +10,21 @@ import static io.sunder.histories.history.Guarantee.ORDER;
 import static io.sunder.histories.history.Guarantee.PROCESSING;
 import static io.sunder.histories.history.Guarantee.REPLICATION;
 
-import io.sunder.histories.check.anomaly.Durability;
 import io.sunder.histories.check.anomaly.EndOffsetOrder;
 import io.sunder.histories.check.anomaly.EpochOrder;
 import io.sunder.histories.check.anomaly.GroupOrder;
 import io.sunder.histories.check.anomaly.HangingTransactions;
 import io.sunder.histories.check.anomaly.IncompleteFlushes;
 import io.sunder.histories.check.anomaly.IsrMembers;
-import io.sunder.histories.check.anomaly.LostWrites;
 import io.sunder.histories.check.anomaly.MinIsrCommits;
+import io.sunder.histories.check.anomaly.MissingRecords;
 import io.sunder.histories.check.anomaly.NoProgress;
-import io.sunder.histories.check.anomaly.OffsetConflicts;
 import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionCheck.Scope;
 import io.sunder.histories.check.anomaly.PollOrder;
 import io.sunder.histories.check.anomaly.Processing;
 import io.sunder.histories.check.anomaly.SendOrder;
-import io.sunder.histories.check.anomaly.UnknownOutcomes;
 import io.sunder.histories.check.anomaly.UnstableEndOffsets;
-import io.sunder.histories.check.anomaly.VanishedReads;
 import io.sunder.histories.check.application.ApplicationCheck;
 import io.sunder.histories.check.cluster.ClusterHealth;
 import io.sunder.histories.check.external.ExternalWrites;
@@ -95,14 +91,8 @@ final class Checkers {
     }
 
     private static final List<Entry<PartitionCheck>> OF_PARTITIONS = List.of(
-            // The first six checkers find the missing and conflicting records. All others depend on their results.
-            entry("lost writes", LostWrites::check, DURABILITY),
-            entry("transactions of unknown outcome", UnknownOutcomes::check, ATOMICITY),
-            entry("replaced reads", VanishedReads::checkReplaced, DURABILITY),
-            entry("offset conflicts", OffsetConflicts::check, CONSISTENT_READS, NO_DUPLICATES),
-            entry("lost copies", LostWrites::checkDuplicated, DURABILITY),
-            entry("vanished reads", VanishedReads::check, DURABILITY),
-            entry("acknowledged records", Durability::check, DURABILITY),
+            // All other checkers depend on the results of this one.
+            entry("missing records", MissingRecords::check, DURABILITY, ATOMICITY, CONSISTENT_READS, NO_DUPLICATES),
             entry("dirty reads", DirtyReads::check, CONSISTENT_READS, ATOMICITY),
             entry("poll order", PollOrder::check, MONOTONIC_READS, CONSISTENT_READS),
             entry("groups", GroupOrder::check, MONOTONIC_READS, CONSISTENT_READS, PROCESSING),
@@ -267,7 +257,8 @@ final class Checkers {
         HistoryIndex history = partition.history();
         int number = partition.number();
         PartitionIndex index = history.partition(number);
-        Optional<Long> lastReadNanos = Durability.lastUnverifiedRead(partition).map(history.times()::time);
+        Optional<Long> lastReadNanos =
+                MissingRecords.lastUnverifiedRead(partition).map(history.times()::time);
         if (lastReadNanos.isPresent()) {
             report.untested(DURABILITY, "losses after a read", "there is no final read");
         }

@@ -105,7 +105,7 @@ class DefaultRequirementsTest extends HistoryCases {
                         """ + finalRead(2, "0=10 1=13")),
                 fails(
                         "retention has since passed the offset of a replaced record",
-                        "invalid lost-write/violation*1 inconsistent-offsets/allowed*1 legal-loss/allowed*2",
+                        "invalid lost-write/violation*1 inconsistent-offsets/allowed*1 legal-loss/allowed*1",
                         unclean,
                         UNCLEAN.replace("header", "header retention=limited") + """
                         controller: a 1 epoch=0 isr=1

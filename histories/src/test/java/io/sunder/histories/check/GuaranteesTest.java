@@ -297,7 +297,8 @@ class GuaranteesTest {
 
         assertThat(verdict.violations())
                 .extracting(Findings::kind)
-                .contains(AnomalyKind.DUPLICATE, AnomalyKind.LOST_WRITE);
+                .contains(AnomalyKind.DUPLICATE, AnomalyKind.VANISHED_READ);
+        assertThat(verdict.guarantees().records().lost()).isEqualTo(1);
     }
 
     @Test

@@ -9,17 +9,14 @@ import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Losses;
 import io.sunder.histories.check.rule.Ruling;
-import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.ints.IntList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,7 +28,7 @@ import java.util.stream.IntStream;
  * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to
  * one reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.
  */
-public final class OffsetConflicts {
+final class OffsetConflicts {
 
     private final PartitionCheck partition;
     private final Records records;
@@ -43,9 +40,13 @@ public final class OffsetConflicts {
         this.report = report;
     }
 
-    public static void check(PartitionCheck partition, Report report) {
+    static void check(PartitionCheck partition, Fates fates, Report report) {
         OffsetConflicts check = new OffsetConflicts(partition, report);
-        check.records.conflicts().forEach(check::conflict);
+        for (Records.Conflict conflict : check.records.conflicts()) {
+            long offset = conflict.offset();
+            fates.contestAt(offset)
+                    .ifPresentOrElse(contest -> check.conflict(offset, contest), () -> check.afterLoss(offset));
+        }
         partition.index().readTwice().forEach(check::readTwice);
         Map<Integer, List<Records.SecondOffset>> byValue = check.records.secondOffsets().stream()
                 .collect(Collectors.groupingBy(Records.SecondOffset::row, LinkedHashMap::new, Collectors.toList()));
@@ -75,84 +76,28 @@ public final class OffsetConflicts {
         }
     }
 
-    /** Only one record can have stayed at the offset. It is the one whose loss would be hardest to explain. */
-    private void conflict(Records.Conflict first) {
-        List<Integer> rows = records.rowsAt(first.offset())
-                .intStream()
-                .boxed()
-                .filter(row -> !partition.reportedRecords().lost(row))
-                .toList();
-        if (rows.size() < 2) {
-            unexplainedDivergence(first.offset())
-                    .ifPresentOrElse(
-                            conflict ->
-                                    report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, conflict)),
-                            () -> conflictWithLostRecord(first.offset()));
-            return;
+    /** If the conflict is forbidden, the replicas may differ, so their checkers still examine all its records. */
+    private void conflict(long offset, Fates.Contest contest) {
+        Ruling ruling = contest.ruling();
+        List<Integer> rows = contest.rows();
+        rows.forEach(row -> partition.newlyReported().add(row, ruling.anomalyClass()));
+        if (!ruling.isForbidden()) {
+            rows.stream().skip(1).forEach(row -> partition.newlyReported().addMissing(row, AnomalyClass.VIOLATION));
         }
-        long detectedEvent = rows.stream().mapToLong(records::firstSeen).max().orElseThrow();
-        Map<Integer, Ruling> rulings = rows.stream()
-                .collect(Collectors.toMap(row -> row, row -> partition.losses().ofRecord(row, detectedEvent)));
-        List<Integer> strictestFirst = rows.stream()
-                .sorted(Comparator.comparing(
-                                (Integer row) -> partition.evidence().survived(row))
-                        .thenComparing(
-                                row -> Objects.requireNonNull(rulings.get(row)).answer())
-                        .thenComparingLong(this::lastShownCommitted)
-                        .reversed())
-                .toList();
-        Ruling ruling = Objects.requireNonNull(rulings.get(strictestFirst.get(1)))
-                .or(() ->
-                        partition.losses().ofRestoration(strictestFirst.get(0), strictestFirst.get(1), detectedEvent));
-        strictestFirst.forEach(row -> partition.newlyReported().add(row, ruling.anomalyClass()));
-        strictestFirst.stream().skip(1).forEach(row -> replaced(row, ruling, detectedEvent));
-        int a = strictestFirst.get(0);
-        int b = strictestFirst.get(1);
-        Records.Conflict conflict = rows.indexOf(a) < rows.indexOf(b)
-                ? new Records.Conflict(first.offset(), a, b, records.firstSeen(b))
-                : new Records.Conflict(first.offset(), b, a, records.firstSeen(a));
+        int[] pair = records.rowsAt(offset)
+                .intStream()
+                .filter(rows.subList(0, 2)::contains)
+                .toArray();
+        Records.Conflict conflict = new Records.Conflict(offset, pair[0], pair[1], records.firstSeen(pair[1]));
         report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, ruling, conflict));
     }
 
-    /** Returns the last event that shows a record committed: a read, or else its acknowledgement with acks=all. */
-    private long lastShownCommitted(int row) {
-        long committedEvent = partition.evidence().committedEvent(row);
-        return committedEvent == EventIndex.NEVER ? EventIndex.NONE : Math.max(committedEvent, records.lastRead(row));
-    }
-
-    private void replaced(int row, Ruling ruling, long detectedEvent) {
-        partition.newlyReported().addReplaced(row);
-        if (ruling.isForbidden()) {
-            return; // the replicas may differ, so only a final read shows that the record is missing
-        }
-        partition.newlyReported().addMissing(row, AnomalyClass.VIOLATION);
-        if (records.isAcknowledgedOccurrence(row)) {
-            partition.addLoss(
-                    row,
-                    LostWrites.evidence(
-                                    LostWrites.kind(ruling),
-                                    ruling,
-                                    partition,
-                                    row,
-                                    ", but another record has that offset",
-                                    detectedEvent)
-                            .consequenceIf(true),
-                    report);
-        } else if (records.wasRead(row)
-                && !records.failed(row)
-                && records.occurrences(row).intStream().noneMatch(partition.evidence()::survived)) {
-            partition.addLoss(
-                    row,
-                    VanishedReads.evidence(
-                                    AnomalyKind.VANISHED_READ,
-                                    ruling,
-                                    partition,
-                                    row,
-                                    "another record has that offset",
-                                    detectedEvent)
-                            .consequenceIf(true),
-                    report);
-        }
+    /** Examines an offset of which all records but one are reported as lost. */
+    private void afterLoss(long offset) {
+        unexplainedDivergence(offset)
+                .ifPresentOrElse(
+                        conflict -> report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, conflict)),
+                        () -> conflictWithLostRecord(offset));
     }
 
     /**
@@ -193,7 +138,7 @@ public final class OffsetConflicts {
     }
 
     private long acknowledged(int row) {
-        return records.acked(row) ? records.completed(row) : Records.NONE;
+        return records.acked(row) || records.ackedWithOffset(row) ? records.completed(row) : Records.NONE;
     }
 
     private Anomaly evidence(AnomalyKind kind, Judgement ruling, Records.Conflict conflict) {

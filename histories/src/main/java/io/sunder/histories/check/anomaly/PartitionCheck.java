@@ -1,7 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
 import io.sunder.histories.check.finding.Anomaly;
-import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.Gaps;
@@ -32,7 +31,6 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Findings.RecordValue;
-import io.sunder.histories.verdict.Findings.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +54,6 @@ public final class PartitionCheck {
     private final ReportedRecords reportedRecords;
     private final PartitionEvidence evidence;
     private final PartitionRules rules;
-    private final List<PossibleLoss> possibleLosses = new ArrayList<>();
     private final long firstFaultEvent;
     private final long lastChangeEvent;
     private @Nullable EarliestSeen earliestSeen;
@@ -68,8 +65,6 @@ public final class PartitionCheck {
      */
     public static final class Scope {
         private final HistoryIndex history;
-
-        private final VisibleTransactions visible;
         private final ShareFetches shareFetches;
         private final List<ReportedRecords> reportedRecords;
         private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
@@ -78,8 +73,6 @@ public final class PartitionCheck {
 
         public Scope(HistoryIndex history, TraceFile trace) {
             this.history = history;
-
-            this.visible = new VisibleTransactions(history);
             this.shareFetches = new ShareFetches(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
                     .limit(history.partitionCount())
@@ -88,10 +81,6 @@ public final class PartitionCheck {
 
         public HistoryIndex history() {
             return history;
-        }
-
-        public VisibleTransactions visible() {
-            return visible;
         }
 
         ShareFetches shareFetches() {
@@ -248,24 +237,6 @@ public final class PartitionCheck {
         return new Anomaly.Value(text(id), OptionalLong.of(id));
     }
 
-    /**
-     * Reports an anomaly that says that a record is missing. Unless that is forbidden or normal, it is held back until
-     * {@link Durability} has decided whether the record was lost.
-     */
-    void addLoss(int row, Anomaly loss, Report report) {
-        if (loss.ruling() instanceof Ruling ruling && !ruling.isForbidden() && ruling.role() != Role.NORMAL) {
-            possibleLosses.add(new PossibleLoss(row, ruling, loss));
-        } else {
-            report.add(loss);
-        }
-    }
-
-    /** Marks a record as missing. It was deleted if the cleanup policy explains that, and otherwise lost. */
-    void markMissing(int row, Ruling deletion, Ruling ruling) {
-        newlyReported.addMissing(row, deletion.anomalyClass());
-        newlyReported.add(row, ruling.anomalyClass());
-    }
-
     /** Ends the work of a checker: the later ones see the records that it has reported. */
     public void endCheck() {
         reportedRecords.add(newlyReported);
@@ -410,11 +381,6 @@ public final class PartitionCheck {
                         positionEvent,
                         detectedEvent,
                         event -> !rules.cleanup().retention(offset, event).isForbidden());
-    }
-
-    /** Returns the findings that wait for {@link Durability}; see {@link #addLoss}. */
-    List<PossibleLoss> possibleLosses() {
-        return possibleLosses;
     }
 
     /**

@@ -81,23 +81,26 @@ public final class PollOrder {
         if (gaps.kind(gap) == Gaps.Kind.BETWEEN_POLLS_OF_GROUP) {
             return;
         }
-        long position = gaps.from(gap) + 1;
         partition
                 .strictest(
-                        position,
+                        gaps.from(gap) + 1,
                         gaps.to(gap),
                         row -> partition.isConsistent(row) || partition.wasOnlySkipped(row, gap),
-                        row -> partition.skip(
-                                row,
-                                () -> partition
-                                        .positions()
-                                        .ofPolledPosition(
-                                                gaps.process(gap), position, gaps.before(gap), gaps.completed(gap))
-                                        .or(() -> partition.resetInDiscardedLog(
-                                                row, gaps.before(gap), gaps.completed(gap))),
-                                gaps.to(gap),
-                                partition.absence(gap)))
+                        row -> ofSkip(partition, row, gap))
                 .ifPresent(skipped -> skipped(gap, skipped));
+    }
+
+    /** Rules on a reader that skipped a record. */
+    static Ruling ofSkip(PartitionCheck partition, int row, int gap) {
+        Gaps gaps = partition.index().gaps();
+        return partition.skip(
+                row,
+                () -> partition
+                        .positions()
+                        .ofPolledPosition(gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
+                        .or(() -> partition.resetInDiscardedLog(row, gaps.before(gap), gaps.completed(gap))),
+                gaps.to(gap),
+                partition.absence(gap));
     }
 
     private void skipped(int gap, PartitionCheck.RuledRecord record) {

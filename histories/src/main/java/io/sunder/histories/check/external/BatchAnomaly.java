@@ -1,6 +1,6 @@
 package io.sunder.histories.check.external;
 
-import io.sunder.histories.check.anomaly.LostWrites;
+import io.sunder.histories.check.anomaly.MissingRecords;
 import io.sunder.histories.check.index.ProducedBatch;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -28,7 +28,7 @@ public record BatchAnomaly(ProducedBatch batch, Type type, Ruling ruling, long o
 
     /** Returns the kind under which the verdict lists it. */
     public AnomalyKind kind() {
-        return isLoss() ? LostWrites.kind(ruling) : AnomalyKind.DUPLICATE;
+        return isLoss() ? MissingRecords.kind(ruling) : AnomalyKind.DUPLICATE;
     }
 
     /** Returns whether the next anomaly is the same as this one, at the following offsets. */

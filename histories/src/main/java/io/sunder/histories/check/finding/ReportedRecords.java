@@ -25,8 +25,6 @@ public final class ReportedRecords {
     private final BitSet violations = new BitSet(0);
     private final BitSet missing = new BitSet(0);
     private final BitSet deleted = new BitSet(0);
-    private final BitSet doubtful = new BitSet(0);
-    private final BitSet replaced = new BitSet(0);
     private final BitSet misplaced = new BitSet(0);
     private final BitSet readEarly = new BitSet(0);
     private final Map<GroupProgress, OffsetRanges> skipped = new HashMap<>(0);
@@ -63,33 +61,12 @@ public final class ReportedRecords {
         return skipped.containsKey(group) && skipped.get(group).has(offset);
     }
 
-    /**
-     * Returns whether the record is missing, and the evidence does not show whether the cleanup policy explains that.
-     */
-    public boolean mayBeLost(int row) {
-        return doubtful.get(row);
-    }
-
     /** Marks a record as missing. {@code deletion} is the class that its removal by the cleanup policy would have. */
     public void addMissing(int row, AnomalyClass deletion) {
         missing.set(row);
         if (deletion != AnomalyClass.VIOLATION) {
             deleted.set(row);
         }
-        if (deletion == AnomalyClass.UNDECIDED) {
-            doubtful.set(row);
-        }
-    }
-
-    /**
-     * Returns whether another record took the offset of this one, even if the cleanup policy has deleted both since.
-     */
-    public boolean replaced(int row) {
-        return replaced.get(row);
-    }
-
-    public void addReplaced(int row) {
-        replaced.set(row);
     }
 
     public void addMisplaced(int row) {
@@ -110,8 +87,6 @@ public final class ReportedRecords {
         violations.or(more.violations);
         missing.or(more.missing);
         deleted.or(more.deleted);
-        doubtful.or(more.doubtful);
-        replaced.or(more.replaced);
         misplaced.or(more.misplaced);
         readEarly.or(more.readEarly);
         skipped.putAll(more.skipped); // only one checker reports groups

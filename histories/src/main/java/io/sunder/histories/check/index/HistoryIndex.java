@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private ReadSummary summary = new ReadSummary(0, Optional.empty(), List.of());
 
     private @Nullable FaultPeriods faultPeriods;
+    private @Nullable VisibleTransactions visibleTransactions;
     private Requirements requirements;
 
     private HistoryIndex(Requirements requirements) {
@@ -106,6 +108,10 @@ public final class HistoryIndex implements HistoryVisitor {
         index.cluster.anomalousPartitions().forEach(partition -> index.partition(index.partitionIds.id(partition)));
         index.byPartition.forEach(partition -> partition.windows().end(index.times.lastTime()));
         index.readDelays.end();
+        index.visibleTransactions = new VisibleTransactions(
+                index.transactions,
+                index.byPartition,
+                name -> index.contract(name).isolation());
         if (index.requiresProgress()) {
             index.stalls = index.progress.stalls().stream()
                     .map(index::withClusterEvidence)
@@ -373,6 +379,10 @@ public final class HistoryIndex implements HistoryVisitor {
 
     public Transactions transactions() {
         return transactions;
+    }
+
+    public VisibleTransactions visibleTransactions() {
+        return Objects.requireNonNull(visibleTransactions);
     }
 
     /** Returns the final read of the partitions that external clients wrote to. */

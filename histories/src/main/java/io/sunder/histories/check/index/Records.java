@@ -234,6 +234,17 @@ public final class Records {
         claimed.put(row, offset);
     }
 
+    /** Places the records of the selected transactions at the offsets that their sends received. */
+    void acknowledgeClaims(IntPredicate committed) {
+        claimed.keySet()
+                .intStream()
+                .sorted()
+                .filter(row -> committed.test(operation(row)))
+                .forEach(row -> set(
+                        occurrence(row, claimed.get(row), Math.max(completed(row), firstRead(row))),
+                        ACKED_WITH_OFFSET));
+    }
+
     void markReadByItself(int row) {
         set(row, READ_BY_WRITER);
     }
@@ -368,7 +379,7 @@ public final class Records {
 
     /** Returns whether the acknowledgement of a send refers to this row, and not to another copy of the value. */
     public boolean isAcknowledgedOccurrence(int row) {
-        return has(row, DUPLICATED) ? has(row, ACKED_WITH_OFFSET) : has(row, ACKED);
+        return has(row, ACKED_WITH_OFFSET) || (has(row, ACKED) && !has(row, DUPLICATED));
     }
 
     /**
@@ -407,7 +418,10 @@ public final class Records {
         return has(row, ACKED);
     }
 
-    /** Returns whether the acknowledgement included an offset. */
+    /**
+     * Returns whether the broker acknowledged the row's offset. That includes the records of a transaction whose commit
+     * only a read proves, which are not {@link #acked}.
+     */
     public boolean ackedWithOffset(int row) {
         return has(row, ACKED_WITH_OFFSET);
     }

@@ -2,7 +2,6 @@ package io.sunder.histories.check.transaction;
 
 import io.sunder.histories.check.anomaly.MissingRecord;
 import io.sunder.histories.check.anomaly.PartitionCheck;
-import io.sunder.histories.check.anomaly.VisibleTransactions;
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
@@ -10,6 +9,7 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.index.VisibleTransactions;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /**
  * Detects {@code torn-txn}: one record of a transaction was read, but another is missing, although readers passed its
  * offset or the final read was complete. There is one finding per transaction, and its missing records are not also
- * reported as lost writes. {@code LostWrites} and {@code UnknownOutcomes} find the missing records in each partition.
+ * reported as lost writes. {@code MissingRecords} finds the missing records in each partition.
  */
 public final class TornTransactions {
 
@@ -38,7 +38,7 @@ public final class TornTransactions {
     private TornTransactions(PartitionCheck.Scope scope) {
         this.history = scope.history();
         this.transactions = history.transactions();
-        this.visible = scope.visible();
+        this.visible = history.visibleTransactions();
     }
 
     /**
@@ -118,9 +118,7 @@ public final class TornTransactions {
             AnomalyKind kind, Judgement ruling, int transaction, MissingRecord missing, PartitionCheck partition) {
         PartitionIndex seen = history.partition(visible.partition(transaction));
         Records records = partition.records();
-        long offset = records.offset(missing.row()) >= 0
-                ? records.offset(missing.row())
-                : records.claimedOffset(missing.row());
+        long offset = records.offset(missing.row());
         String outcome = transactions.committed(transaction)
                 ? "committed (" + partition.at(transactions.completed(transaction)) + ")"
                 : "must have committed, because one of its records was read";
@@ -129,8 +127,8 @@ public final class TornTransactions {
                 + partition.text(seen.records().value(visible.row(transaction))) + " of " + seen.name() + " was read ("
                 + partition.at(visible.firstSeen(transaction)) + "), and its value " + partition.value(missing.row())
                 + " "
-                + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent"
-                + missing.detail();
+                + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent, but "
+                + missing.detail().get();
         return partition.anomaly(
                 kind,
                 ruling,

@@ -1,11 +1,15 @@
-package io.sunder.histories.check.anomaly;
+package io.sunder.histories.check.index;
 
-import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.history.Contract.Isolation;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
 
-/** The first record of each transaction that a consumer read. Under read_committed, such a read proves the commit. */
+/**
+ * The first record of each transaction that a consumer read. Under read_committed, such a read proves the commit, and
+ * so settles a transaction whose outcome is unknown: the offsets that its sends received count as acknowledged.
+ */
 public final class VisibleTransactions {
     private static final int NEVER_READ = Records.NONE;
 
@@ -13,17 +17,26 @@ public final class VisibleTransactions {
     private final int[] seenPartition;
     private final int[] seenRow;
 
-    /** Finds the transactions of which a consumer read at least one record. */
-    VisibleTransactions(HistoryIndex history) {
+    /** The transactions with an unknown outcome that must have committed. */
+    private final BitSet proven = new BitSet(0);
 
-        Transactions transactions = history.transactions();
+    /** Finds the transactions of which a consumer read a record, and places the records of those that this settles. */
+    VisibleTransactions(
+            Transactions transactions, List<PartitionIndex> partitions, Function<String, Isolation> isolation) {
         this.firstSeen = new long[transactions.size()];
         this.seenPartition = new int[transactions.size()];
         this.seenRow = new int[transactions.size()];
         Arrays.fill(firstSeen, NEVER_READ);
-        for (int partition = 0; transactions.any() && partition < history.partitionCount(); partition++) {
-            indexReads(partition, history.partition(partition).records());
+        for (int partition = 0; transactions.any() && partition < partitions.size(); partition++) {
+            indexReads(partition, partitions.get(partition).records());
         }
+        for (int transaction = 0; transaction < transactions.size(); transaction++) {
+            if (transactions.unknown(transaction) && seen(transaction)) {
+                String name = partitions.get(seenPartition[transaction]).name();
+                proven.set(transaction, isolation.apply(name) == Isolation.READ_COMMITTED);
+            }
+        }
+        partitions.forEach(partition -> partition.records().acknowledgeClaims(this::provesCommit));
     }
 
     private void indexReads(int partition, Records records) {
@@ -39,8 +52,13 @@ public final class VisibleTransactions {
     }
 
     /** Returns whether any record of the transaction was read; false for {@link Records#NONE}. */
-    boolean seen(int transaction) {
+    public boolean seen(int transaction) {
         return transaction != Records.NONE && firstSeen[transaction] != NEVER_READ;
+    }
+
+    /** Returns whether only a read shows that a transaction committed; false for {@link Records#NONE}. */
+    public boolean provesCommit(int transaction) {
+        return transaction != Records.NONE && proven.get(transaction);
     }
 
     /** Returns the index of the first event that read a record of the transaction. */
