@@ -40,9 +40,8 @@ final class UnknownReasons {
 
     static void check(RunEvidence run, Report report) {
         of(run.history(), run.partitions()).forEach(report::add);
-        if (run.history().cluster().replicas().hasUndatedOffsets()) {
-            report.lostEvidence(
-                    List.of(Guarantee.REPLICATION), "the states of the replicas", "a log end offset has no as-of");
+        for (String problem : run.history().cluster().missingBounds()) {
+            report.lostEvidence(List.of(Guarantee.REPLICATION), "the states of the replicas", problem);
         }
         for (String problem : run.history().faults().notes().lostEvidence()) {
             report.lostEvidence(List.of(Guarantee.REPLICATION), "the states of the replicas", problem);

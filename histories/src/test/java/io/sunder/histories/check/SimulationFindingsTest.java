@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.rule.LossyElections;
 import io.sunder.histories.notation.HistoryText;
+import io.sunder.histories.notation.RecordedForm;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Verdict;
@@ -14,6 +15,7 @@ import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -285,8 +287,9 @@ class SimulationFindingsTest extends HistoryCases {
                 """;
         expectOutcome(Outcome.INVALID, history);
 
-        Path file = HistoryText.write(directory, history);
-        Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"started\":\"2026-01-01T00:00:00Z\","));
+        Path file = Files.write(
+                directory.resolve("recorded.jsonl"),
+                RecordedForm.of(HistoryText.lines(history), EnumSet.allOf(RecordedForm.Bound.class)));
         assertEquals(Outcome.VALID, HistoryCheck.check(file).outcome());
     }
 

@@ -30,6 +30,7 @@ class UsedSettingsTest extends HistoryCases {
             1: ok 1
             1: send t-0 12
             1: %s
+            observer: t-0 1 epoch=0 isr=1
             observer: t-0 1 epoch=0 isr=1,2,3
             """;
 

@@ -8,6 +8,7 @@ import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
+import io.sunder.histories.check.timeline.Phase;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ public final class IsrMembers {
 
     public static void check(PartitionCheck partition, Report report) {
         PartitionTimeline timeline = partition.timeline();
-        if (timeline.phases().isEmpty() || !timeline.isCurrent()) {
+        if (timeline.phases().stream().noneMatch(Phase::isCurrent)) {
             return;
         }
         Stream<LogEnd> polled = timeline.replicaReports().stream()

@@ -35,7 +35,7 @@ public final class UsedSettings {
         this.partition = partition;
         this.phases = history.cluster().partition(partition).phases();
         this.observedEvents = phases.stream().mapToLong(Phase::observedEvent).toArray();
-        this.fromController = history.cluster().partition(partition).isComplete();
+        this.fromController = phases.stream().allMatch(Phase::isCurrent);
     }
 
     /** Only a run reads its settings from the cluster. The contract of any other history is an assumption. */

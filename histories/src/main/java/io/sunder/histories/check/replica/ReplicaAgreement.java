@@ -67,7 +67,8 @@ public final class ReplicaAgreement {
         Set<Integer> nodes = new HashSet<>(partition.timeline().replicas());
         partition.index().replicas().logs().forEach(log -> nodes.add(log.replica()));
         return partition.history().faults().all().stream()
-                .filter(fault -> partition.timeline().affects(fault.effects(), nodes))
+                .filter(fault -> fault.effects()
+                        .affects(partition.name(), nodes, partition.timeline().replicas()))
                 .mapToLong(RecordedFault::endEventOrNever)
                 .max()
                 .orElse(EventIndex.NONE);

@@ -135,7 +135,7 @@ public final class LossyElections {
     private int minIsr(Election election) {
         int highest = contracts.highestMinIsr(election.observedEvent());
         long replicatedEvent = lastEventOf(phasesBefore(election)
-                .filter(phase -> timeline.isCurrent() && phase.state().isr().size() >= highest));
+                .filter(phase -> phase.isCurrent() && phase.state().isr().size() >= highest));
         return contracts
                 .weakestBetween(Math.min(replicatedEvent, election.earliestEvent()), election.observedEvent())
                 .effectiveMinIsr();
@@ -166,15 +166,9 @@ public final class LossyElections {
                 || (election.afterOffline() && lostData(election.to(), election).isPresent());
     }
 
-    /** An unclean leader starts with an ISR of its own. The observer may have missed that it had left the old ISR. */
+    /** The observer may have missed that the new leader had left the ISR. */
     private boolean mayBeUnclean(Election election) {
-        return isUnclean(election)
-                || election.afterMissedEpochs()
-                || (!timeline.isComplete()
-                        && election.changesLeader()
-                        && (!timeline.isCurrent()
-                                || election.after().isr().size() <= 1
-                                || timeline.mayHaveFallenBehind(election)));
+        return isUnclean(election) || election.mayHaveFallenBehind();
     }
 
     private Ruling unclean(Election election) {
@@ -239,13 +233,9 @@ public final class LossyElections {
             }
         }
         List<Integer> isr = election.isrBefore();
-        boolean shrankUnobserved = !timeline.isComplete()
-                && (election.afterOffline()
-                        || (election.afterMissedEpochs()
-                                && (!timeline.isCurrent()
-                                        || election.after().isr().size() <= 1)));
         boolean noOtherCandidate = failed.containsAll(election.elrBefore())
-                && (lost.containsAll(isr) || (isr.contains(leader) && (failed.containsAll(isr) || shrankUnobserved)));
+                && (lost.containsAll(isr)
+                        || (isr.contains(leader) && (failed.containsAll(isr) || election.isrMayHaveShrunk())));
         if (failed.size() < failuresNeeded(election)) {
             return Ruling.FORBIDDEN;
         }

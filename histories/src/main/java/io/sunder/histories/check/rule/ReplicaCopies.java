@@ -2,16 +2,14 @@ package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.PartitionTimeline;
-import io.sunder.histories.check.timeline.Phase;
-import io.sunder.histories.check.timeline.Precision;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +33,11 @@ public final class ReplicaCopies {
     public List<Integer> possibleHolders(int row, long committedEvent) {
         long sentEvent = partition.records().invoked(row);
         long offset = partition.records().offset(row);
+        Optional<List<List<Integer>>> isrs = timeline.usedIsrs(sentEvent, committedEvent);
         return timeline.replicas().stream()
                 .filter(node -> !partition.nodes().wasStopped(node, sentEvent, committedEvent))
                 .filter(node -> !wasPolledWithout(node, offset, sentEvent, committedEvent))
-                .filter(node -> !wasOutsideIsr(node, sentEvent, committedEvent))
+                .filter(node -> isrs.isEmpty() || isrs.get().stream().anyMatch(isr -> isr.contains(node)))
                 .toList();
     }
 
@@ -46,11 +45,8 @@ public final class ReplicaCopies {
      * Returns how many further replicas may have been in the ISR at that event, although none was ever observed there.
      */
     public int unobservedHolders(int row, long committedEvent) {
-        boolean known = timeline.isComplete()
-                || exactPhases(partition.records().invoked(row), committedEvent)
-                        .findAny()
-                        .isPresent();
-        return known
+        return timeline.usedIsrs(partition.records().invoked(row), committedEvent)
+                        .isPresent()
                 ? 0
                 : Math.max(
                         0,
@@ -103,20 +99,5 @@ public final class ReplicaCopies {
                 && timeline.elections().stream()
                         .noneMatch(election ->
                                 election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);
-    }
-
-    private boolean wasOutsideIsr(int node, long sentEvent, long committedEvent) {
-        return exactPhases(sentEvent, committedEvent).anyMatch(phase -> !phase.hasInIsr(node));
-    }
-
-    /**
-     * Returns the phase, if any, whose ISR the leader certainly used between two events. A leader learns of a smaller
-     * ISR after the controller, and of a larger one before its own metadata, so only an exact history shows that.
-     */
-    private Stream<Phase> exactPhases(long sentEvent, long committedEvent) {
-        return timeline.phases().stream()
-                .filter(phase -> partition.history().cluster().precision() == Precision.EXACT)
-                .filter(phase -> phase.currentEvent() < sentEvent && committedEvent < phase.confirmedEvent())
-                .filter(phase -> !phase.state().isr().isEmpty());
     }
 }

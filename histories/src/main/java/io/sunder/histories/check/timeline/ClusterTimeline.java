@@ -41,6 +41,7 @@ public final class ClusterTimeline {
     public record LocalStart(long offset, long event) {}
 
     private final Faults faults = new Faults();
+    private final EventBounds bounds = new EventBounds(faults);
     private final NodeIncarnations incarnations = new NodeIncarnations();
     private final ReplicaTimeline replicas = new ReplicaTimeline();
     private final Map<String, ObservedPartition> observed = new TreeMap<>();
@@ -49,13 +50,11 @@ public final class ClusterTimeline {
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
     private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
     private final ApplicationTimeline application = new ApplicationTimeline();
-    private Precision precision = Precision.EXACT;
-
     private final List<Recovery> recoveries = new ArrayList<>();
     private @Nullable NodeTimeline nodes;
 
     public void onHeader(HistoryHeader header) {
-        precision = Precision.of(header);
+        bounds.onHeader(header);
     }
 
     /** Adds an event of the observer. */
@@ -88,36 +87,28 @@ public final class ClusterTimeline {
             if (entry.getValue() instanceof PartitionReport.Gone) {
                 observedPartition(name.text()).deleted(event.index());
             } else if (entry.getValue() instanceof Leadership state) {
-                Observation observation = observation(state, event);
-                observedPartition(name.text()).add(observation, ofController, precision);
+                ObservedPartition partition = observedPartition(name.text());
+                Observation observation = bounds.observation(partition, state, ofController, event);
+                partition.add(observation, ofController);
                 if (name.topic().equals(OFFSETS_TOPIC)) {
                     faults.addPossibleCoordinators(observation.state());
                 }
             } else {
-                replicas.add(name.text(), entry.getValue(), event, precision);
+                long asOfEvent = entry.getValue() instanceof PartitionReport.Polled polled
+                        ? bounds.asOf(polled, event.index())
+                        : EventIndex.NONE;
+                replicas.add(name.text(), entry.getValue(), event.index(), event.time(), asOfEvent);
             }
         }
     }
 
     private ObservedPartition observedPartition(String name) {
-        return observed.computeIfAbsent(name, unused -> new ObservedPartition());
+        return observed.computeIfAbsent(name, ObservedPartition::new);
     }
 
-    private Observation observation(Leadership state, Event event) {
-        long defaultAsOf = precision == Precision.LAGGING ? EventIndex.NONE : event.index();
-        return new Observation(
-                new ObservedState(
-                        state.leader(), state.epoch(), state.isr(), state.elr().orElse(List.of())),
-                state.reportedBy(),
-                state.topicId().orElse(""),
-                event.index(),
-                event.time(),
-                Math.min(event.index(), state.asOf().orElse(defaultAsOf)),
-                state.gap());
-    }
-
-    public Precision precision() {
-        return precision;
+    /** Returns a clause for each bound, such as {@code as-of}, that a recorded history lacks. */
+    public List<String> missingBounds() {
+        return bounds.missing();
     }
 
     public Faults faults() {
@@ -169,21 +160,17 @@ public final class ClusterTimeline {
 
     public synchronized NodeTimeline nodes() {
         if (nodes == null) {
-            nodes = new NodeTimeline(faults.all(), incarnations, precision);
+            nodes = new NodeTimeline(faults.all(), incarnations, bounds::downtime);
         }
         return nodes;
     }
 
     /** Returns the timeline of a partition. If it was not observed, its only election is an unobserved one. */
     public PartitionTimeline partition(String name) {
-        return partitions.computeIfAbsent(
-                name,
-                unused -> new PartitionTimeline(
-                        name,
-                        observed.getOrDefault(name, new ObservedPartition()),
-                        replicas.inEventOrder(name),
-                        nodes(),
-                        precision));
+        return partitions.computeIfAbsent(name, unused -> {
+            ObservedPartition reports = observed.getOrDefault(name, new ObservedPartition(name));
+            return new PartitionTimeline(reports, bounds.isrKeptUntil(reports), replicas.inEventOrder(name), nodes());
+        });
     }
 
     /**

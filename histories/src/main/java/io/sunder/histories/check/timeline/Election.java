@@ -16,6 +16,8 @@ import java.util.List;
  * @param after the first state after the election
  * @param afterOffline whether the partition was observed without a leader before the election
  * @param afterMissedEpochs whether epochs were not observed, so that there may have been other leaders in between
+ * @param mayHaveFallenBehind whether a new leader may have left the ISR before its election, unobserved
+ * @param isrMayHaveShrunk whether the previous leader may have become the only member of the ISR, unobserved
  */
 public record Election(
         int from,
@@ -27,12 +29,15 @@ public record Election(
         List<Integer> elrBefore,
         ObservedState after,
         boolean afterOffline,
-        boolean afterMissedEpochs) {
+        boolean afterMissedEpochs,
+        boolean mayHaveFallenBehind,
+        boolean isrMayHaveShrunk) {
     /** Returns any number of elections that may have taken place between two events, without being observed. */
     static Election unobserved(long earliestEvent, long latestEvent) {
         int unknown = ObservedState.NO_LEADER;
         ObservedState after = new ObservedState(unknown, -1, List.of(), List.of());
-        return new Election(unknown, unknown, earliestEvent, latestEvent, 0, List.of(), List.of(), after, false, true);
+        return new Election(
+                unknown, unknown, earliestEvent, latestEvent, 0, List.of(), List.of(), after, false, true, true, true);
     }
 
     public boolean wasObserved() {

@@ -89,9 +89,14 @@ final class ElectionFinder {
         if (from == after.state().leader() && !offline && afterMissed.isEmpty()) {
             return Optional.empty();
         }
+        List<IsrGap> gaps = phases.stream().skip(1).map(Phase::gap).toList();
+        int to = after.state().leader();
+        boolean mayHaveLedAlone = offline
+                || (afterMissed.isPresent()
+                        && (!after.isCurrent() || after.state().isr().size() <= 1));
         return Optional.of(new Election(
                 from,
-                after.state().leader(),
+                to,
                 afterMissed.orElse(after).earliestEvent(),
                 after.observedEvent(),
                 after.observedNanos(),
@@ -99,7 +104,9 @@ final class ElectionFinder {
                 phases.get(phases.size() - 2).state().elr(),
                 after.state(),
                 offline,
-                afterMissed.isPresent()));
+                afterMissed.isPresent(),
+                afterMissed.isPresent() || (from != to && gaps.stream().anyMatch(gap -> gap.includes(to))),
+                mayHaveLedAlone && !gaps.stream().allMatch(IsrGap::isEmpty)));
     }
 
     /**
@@ -130,6 +137,8 @@ final class ElectionFinder {
                         state.isr(),
                         state.elr(),
                         state,
+                        false,
+                        false,
                         false,
                         false));
     }

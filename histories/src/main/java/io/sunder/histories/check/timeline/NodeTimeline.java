@@ -1,5 +1,6 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.check.timeline.EventBounds.Downtime;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.NodeIncarnations.Incarnation;
 import io.sunder.histories.history.event.FaultEffects.Effect;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -33,31 +35,23 @@ public final class NodeTimeline {
     private final List<RecordedFault> faults;
     private final Map<Integer, List<Outage>> outages = new HashMap<>();
     private final NodeIncarnations incarnations;
-    private final Precision precision;
 
-    NodeTimeline(List<RecordedFault> allFaults, NodeIncarnations incarnations, Precision precision) {
+    NodeTimeline(
+            List<RecordedFault> allFaults,
+            NodeIncarnations incarnations,
+            BiFunction<RecordedFault, Effect, Downtime> downtimes) {
         this.faults = allFaults.stream().filter(RecordedFault::tookEffect).toList();
         this.incarnations = incarnations;
-        this.precision = precision;
         for (RecordedFault fault : faults) {
-            addOutages(fault, Effect.CRASH, Cause.CRASH);
-            addOutages(fault, Effect.SHUTDOWN, Cause.SHUTDOWN);
-            addOutages(fault, Effect.PAUSE, Cause.PAUSE);
+            addOutages(fault, Effect.CRASH, Cause.CRASH, downtimes.apply(fault, Effect.CRASH));
+            addOutages(fault, Effect.SHUTDOWN, Cause.SHUTDOWN, downtimes.apply(fault, Effect.SHUTDOWN));
+            addOutages(fault, Effect.PAUSE, Cause.PAUSE, downtimes.apply(fault, Effect.PAUSE));
         }
         incarnations.nodes().forEach(node -> addExits(node, incarnations.of(node)));
     }
 
-    private void addOutages(RecordedFault fault, Effect effect, Cause cause) {
-        List<Integer> nodes = fault.effects().nodes(effect);
-        boolean exact = precision == Precision.EXACT;
-        // A node serves requests while it shuts down, and several nodes may be shut down one after another.
-        long certainFrom =
-                fault.witnessEvent().orElse(exact && cause != Cause.SHUTDOWN ? fault.beginIndex() : EventIndex.NEVER);
-        if (cause == Cause.SHUTDOWN && (nodes.size() > 1 || !exact)) {
-            certainFrom = EventIndex.NEVER;
-        }
-        long certainUntil = fault.healInvokedEvent().orElse(exact ? fault.endEventOrNever() : certainFrom);
-        for (int node : nodes) {
+    private void addOutages(RecordedFault fault, Effect effect, Cause cause, Downtime downtime) {
+        for (int node : fault.effects().nodes(effect)) {
             // The exits of a node with recorded incarnations are known, and a restart also ends its pause.
             List<Incarnation> recorded = incarnations.of(node);
             long restarted = recorded.stream()
@@ -65,14 +59,14 @@ public final class NodeTimeline {
                     .filter(event -> event > fault.beginIndex())
                     .min()
                     .orElse(EventIndex.NEVER);
-            boolean certain = cause == Cause.PAUSE ? nodes.size() == 1 || exact : recorded.isEmpty();
+            boolean certain = cause == Cause.PAUSE || recorded.isEmpty();
             add(
                     node,
                     new Outage(
                             cause,
                             fault.beginIndex(),
-                            certain ? certainFrom : EventIndex.NEVER,
-                            Math.min(certainUntil, restarted),
+                            certain ? downtime.fromEvent() : EventIndex.NEVER,
+                            Math.min(downtime.untilEvent(), restarted),
                             fault.endEventOrNever()));
         }
     }

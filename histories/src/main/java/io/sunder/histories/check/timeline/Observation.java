@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param event index of the first report
  * @param timeNanos time of the first report
  * @param asOfEvent the source still had this state after all events below this index
- * @param afterGap whether the source may have had other states since its previous report
+ * @param gap the replicas that may have left the ISR since the previous report
  */
 record Observation(
         ObservedState state,
@@ -20,7 +20,18 @@ record Observation(
         long event,
         long timeNanos,
         long asOfEvent,
-        boolean afterGap) {
+        Authority authority,
+        IsrGap gap) {
+    /** What a report proves about its state. Each constant proves all that the previous one does. */
+    enum Authority {
+        /** A broker's metadata had the state, which may have been replaced long before. */
+        CACHE,
+        /** The state was the latest that the controller had committed. */
+        CONTROLLER,
+        /** The leader had also applied it. */
+        LEADER
+    }
+
     /**
      * Returns the brokers that had the state. A report that names none describes the cluster as its leader knows it.
      */
@@ -29,13 +40,14 @@ record Observation(
     }
 
     boolean isRepeatedBy(Observation next) {
-        return !next.afterGap
+        return (next.gap.isEmpty() || (next.authority == Authority.CACHE && gap.all()))
                 && state.equals(next.state)
                 && reporters.equals(next.reporters)
                 && topicId.equals(next.topicId);
     }
 
     Observation confirmedAsOf(long laterEvent) {
-        return new Observation(state, reporters, topicId, event, timeNanos, Math.max(asOfEvent, laterEvent), afterGap);
+        return new Observation(
+                state, reporters, topicId, event, timeNanos, Math.max(asOfEvent, laterEvent), authority, gap);
     }
 }

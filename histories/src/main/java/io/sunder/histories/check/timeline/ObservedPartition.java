@@ -7,10 +7,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The observer's reports on one partition, from the brokers' metadata and from the controller. */
 final class ObservedPartition {
+    private final String name;
+    private final Set<Integer> replicas = new TreeSet<>();
     private final List<Observation> fromBrokers = new ArrayList<>();
     private final List<Observation> fromController = new ArrayList<>();
     private final LongArrayList recreatedEvents = new LongArrayList(0);
@@ -20,10 +25,15 @@ final class ObservedPartition {
     private long deletedEvent = EventIndex.NONE;
     private long lastEvent = EventIndex.NONE;
 
-    /**
-     * Adds a report. In an exact history, a fault between two equal reports of the brokers matters, so both are kept.
-     */
-    void add(Observation observation, boolean ofController, Precision precision) {
+    ObservedPartition(String name) {
+        this.name = name;
+    }
+
+    String name() {
+        return name;
+    }
+
+    void add(Observation observation, boolean ofController) {
         if (!observation.topicId().isEmpty() && !observation.topicId().equals(topicId)) {
             if (!topicId.isEmpty()) {
                 recreatedEvents.add(observation.event());
@@ -34,12 +44,12 @@ final class ObservedPartition {
         if (observation.state().hasLeader()) {
             deletedEvent = EventIndex.NONE;
             findFork(observation);
+            replicas.add(observation.state().leader());
         }
+        replicas.addAll(observation.state().isr());
         List<Observation> source = ofController ? fromController : fromBrokers;
         int last = source.size() - 1;
-        if (last >= 0
-                && (ofController || precision == Precision.LAGGING)
-                && source.get(last).isRepeatedBy(observation)) {
+        if (last >= 0 && source.get(last).isRepeatedBy(observation)) {
             source.set(last, source.get(last).confirmedAsOf(observation.asOfEvent()));
         } else {
             source.add(observation);
@@ -64,6 +74,18 @@ final class ObservedPartition {
 
     List<Observation> fromBrokers() {
         return fromBrokers;
+    }
+
+    /** Returns the state in the brokers' last report. */
+    Optional<ObservedState> lastState() {
+        return fromBrokers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(fromBrokers.get(fromBrokers.size() - 1).state());
+    }
+
+    /** Returns the nodes that were ever reported as leader or in the ISR. */
+    Set<Integer> replicas() {
+        return replicas;
     }
 
     List<Observation> fromController() {

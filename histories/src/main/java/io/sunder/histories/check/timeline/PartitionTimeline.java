@@ -2,15 +2,13 @@ package io.sunder.histories.check.timeline;
 
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
-import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEffects.Effect;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The leader epochs of one partition, with their leaders, in-sync replicas and eligible leader replicas. */
@@ -19,35 +17,28 @@ public final class PartitionTimeline {
     private final ObservedPartition observed;
     private final List<ReplicaReport> reports;
     private final NodeTimeline nodes;
-    private final Precision precision;
-    private final Set<Integer> replicas = new TreeSet<>();
     private final ReplicaEpochs epochs;
     private final List<Phase> phases;
     private final List<Election> elections;
 
+    /** For each phase, the first event at which its leader had entered a later epoch. */
+    private final long[] leftEpochEvents;
+
+    /** No replica left the ISR of the last phase before this event. */
+    private final long isrKeptUntilEvent;
+
     PartitionTimeline(
-            String name,
-            ObservedPartition observed,
-            List<ReplicaReport> reports,
-            NodeTimeline nodes,
-            Precision precision) {
-        this.name = name;
+            ObservedPartition observed, long isrKeptUntilEvent, List<ReplicaReport> reports, NodeTimeline nodes) {
+        this.name = observed.name();
         this.observed = observed;
         this.reports = reports;
         this.nodes = nodes;
-        this.precision = precision;
-        Stream.concat(observed.fromBrokers().stream(), observed.fromController().stream())
-                .map(Observation::state)
-                .flatMap(state -> Stream.concat(state.isr().stream(), Stream.of(state.leader())))
-                .filter(node -> node >= 0)
-                .forEach(replicas::add);
         this.epochs = new ReplicaEpochs(observed, reports);
-        // The controller misses no change, and the brokers' reports in a recorded history never bound an ISR.
-        NavigableMap<Long, FaultEffects> heals = new TreeMap<>();
-        nodes.faults().stream()
-                .filter(fault -> precision == Precision.EXACT && !isComplete() && canChangeIsr(fault.effects()))
-                .forEach(fault -> heals.put(fault.endEventOrNever(), fault.effects()));
-        this.phases = List.copyOf(Phases.of(observed, epochs, replicas, precision, heals));
+        this.phases = List.copyOf(Phases.of(observed, epochs));
+        this.leftEpochEvents = phases.stream().mapToLong(this::leftEpochBy).toArray();
+        this.isrKeptUntilEvent = phases.isEmpty()
+                ? EventIndex.NONE
+                : Math.max(isrKeptUntilEvent, phases.get(phases.size() - 1).confirmedEvent());
         this.elections = List.copyOf(ElectionFinder.of(name, observed, phases, nodes));
     }
 
@@ -80,23 +71,12 @@ public final class PartitionTimeline {
 
     /** Returns the nodes that were ever observed as leader or in the ISR. */
     public Set<Integer> replicas() {
-        return Collections.unmodifiableSet(replicas);
+        return Collections.unmodifiableSet(observed.replicas());
     }
 
     /** Returns the observer's reports on the replicas' logs, in event order. */
     public List<ReplicaReport> replicaReports() {
         return reports;
-    }
-
-    /** Returns whether the phases come from the controller, so that none is missing. */
-    public boolean isComplete() {
-        return !observed.fromController().isEmpty()
-                && observed.fromController().stream().noneMatch(Observation::afterGap);
-    }
-
-    /** Returns whether a report of a state proves that the state was current at that event. */
-    public boolean isCurrent() {
-        return isComplete() || precision == Precision.EXACT;
     }
 
     public List<EpochFork> forks() {
@@ -139,7 +119,7 @@ public final class PartitionTimeline {
 
     /** Returns whether a node was certainly in the ISR from one event through another. */
     public boolean wasInIsr(int node, long fromEvent, long toEvent) {
-        if (phases.isEmpty() || !isCurrent() || phases.get(0).observedEvent() > fromEvent) {
+        if (phases.isEmpty() || phases.get(0).observedEvent() > fromEvent) {
             return false;
         }
         for (int i = 0; i < phases.size(); i++) {
@@ -147,12 +127,12 @@ public final class PartitionTimeline {
             boolean last = i + 1 == phases.size();
             if (last || phases.get(i + 1).observedEvent() > fromEvent) {
                 boolean known = phase.observedEvent() > fromEvent
-                        ? !phase.afterMissedEpochs() && !mayHaveRejoinedIn(phase, node)
+                        ? !phase.afterMissedEpochs() && !phase.gap().includes(node)
                         : phase.currentEvent() <= fromEvent;
                 if (!phase.hasInIsr(node) || !known) {
                     return false;
                 }
-                if (toEvent < phase.confirmedEvent() || (last && isUndisturbedSinceLastReport(toEvent))) {
+                if (toEvent < (last ? isrKeptUntilEvent : phase.confirmedEvent())) {
                     return true;
                 }
             }
@@ -161,95 +141,55 @@ public final class PartitionTimeline {
     }
 
     /**
-     * Returns whether every ISR that a leader can have used between two events was smaller than a size. A leader uses
-     * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch.
+     * Returns every ISR that a leader can have used between two events, or empty if some may be unknown. A leader uses
+     * only the states that the controller committed for its epoch, but it may do so until it has entered a later epoch
+     * or a later state has been applied.
      */
-    public boolean allLeadersHadIsrBelow(int size, long fromEvent, long toEvent) {
-        if (!isComplete()
-                || phases.get(0).observedEvent() > fromEvent
-                || phases.get(phases.size() - 1).confirmedEvent() <= toEvent) {
-            return false;
+    public Optional<List<List<Integer>>> usedIsrs(long fromEvent, long toEvent) {
+        if (phases.isEmpty() || phases.get(0).observedEvent() > fromEvent) {
+            return Optional.empty();
         }
-        for (int i = phases.size() - 1; i >= 0; i--) {
+        List<List<Integer>> used = new ArrayList<>();
+        boolean complete = true;
+        boolean confirmed = false;
+        for (int i = 0; i < phases.size(); i++) {
             Phase phase = phases.get(i);
-            ObservedState state = phase.state();
-            boolean large = state.hasLeader() && state.isr().size() >= size;
-            if (phase.earliestEvent() <= toEvent
-                    && (phase.afterMissedEpochs() || (large && !leftEpochBefore(phase, fromEvent)))) {
-                return false;
+            confirmed |= phase.confirmedEvent() > toEvent;
+            if (phase.appliedEvent() < fromEvent) {
+                used.clear();
+                complete = true;
+            } else if (phase.earliestEvent() <= toEvent && i > 0) {
+                complete &= !phase.afterMissedEpochs() && phase.gap().isEmpty();
+            }
+            if (phase.earliestEvent() <= toEvent && phase.state().hasLeader() && leftEpochEvents[i] >= fromEvent) {
+                used.add(phase.state().isr());
             }
         }
-        return true;
+        return complete && confirmed && !used.contains(List.<Integer>of()) ? Optional.of(used) : Optional.empty();
     }
 
-    private boolean leftEpochBefore(Phase phase, long event) {
+    /** Returns whether every ISR that a leader can have used between two events was smaller than a size. */
+    public boolean allLeadersHadIsrBelow(int size, long fromEvent, long toEvent) {
+        return usedIsrs(fromEvent, toEvent)
+                .filter(used -> used.stream().allMatch(isr -> isr.size() < size))
+                .isPresent();
+    }
+
+    private long leftEpochBy(Phase phase) {
         return epochs.enteredBy(
-                        phase.state().leader(),
-                        observed.generation(phase.observedEvent()),
-                        phase.state().epoch() + 1)
-                < event;
-    }
-
-    /** The last state of an exact history holds until the next fault that can change it. */
-    private boolean isUndisturbedSinceLastReport(long event) {
-        return precision == Precision.EXACT
-                && nodes.faults().stream()
-                        .noneMatch(
-                                fault -> canChangeIsr(fault.effects()) && fault.overlaps(observed.lastEvent(), event));
-    }
-
-    private boolean canChangeIsr(FaultEffects effects) {
-        return affects(effects, replicas);
-    }
-
-    /**
-     * Returns whether a fault affects this partition, one of the nodes, or a link between one of them and a replica.
-     */
-    public boolean affects(FaultEffects effects, Set<Integer> affected) {
-        return Stream.of(Effect.values()).anyMatch(effect -> effects.on(name, effect))
-                || affected.stream().anyMatch(node -> effects.on(node, Effect.values()) || cutsOff(effects, node));
-    }
-
-    /**
-     * Returns whether a node may have left the ISR and rejoined it between a phase's first report and the one before.
-     */
-    private boolean mayHaveRejoinedIn(Phase phase, int node) {
-        Set<Integer> ends = Set.copyOf(List.of(node, phase.state().leader()));
-        return phase.healed().stream().anyMatch(effects -> affects(effects, ends));
-    }
-
-    private boolean cutsOff(FaultEffects effects, int node) {
-        return replicas.stream().anyMatch(other -> effects.on(node + ">" + other, Effect.PARTITION));
-    }
-
-    /**
-     * Returns whether a fault may have removed the elected replica from the ISR after the last report before its
-     * election.
-     */
-    public boolean mayHaveFallenBehind(Election election) {
-        long reportEvent = phases.stream()
-                .filter(phase -> phase.observedEvent() < election.observedEvent())
-                .mapToLong(phase -> Math.max(phase.observedEvent(), phase.confirmedEvent()))
-                .max()
-                .orElse(EventIndex.NONE);
-        return nodes.faults().stream()
-                .filter(fault -> fault.overlaps(reportEvent, election.observedEvent()))
-                .anyMatch(fault ->
-                        fault.effects().on(election.to(), Effect.values()) || cutsOff(fault.effects(), election.to()));
+                phase.state().leader(),
+                observed.generation(phase.observedEvent()),
+                phase.state().epoch() + 1);
     }
 
     /** Returns whether a leader may have committed records without a node, between an election and an event. */
     public boolean mayHaveLeftIsr(int node, Election election, long untilEvent) {
-        // A replica can leave and rejoin between two reports of the brokers, or after the last one of the controller.
-        if (precision == Precision.LAGGING
-                && !(isComplete() && untilEvent < phases.get(phases.size() - 1).confirmedEvent())) {
-            return true;
-        }
-        return since(election)
-                .filter(phase -> phase.earliestEvent() <= untilEvent)
-                .anyMatch(phase -> (phase.state().hasLeader() && !phase.hasInIsr(node))
-                        || (mayHaveRejoinedIn(phase, node) && phase.observedEvent() > untilEvent)
-                        || (phase.afterMissedEpochs() && phase.observedEvent() > election.observedEvent()));
+        return untilEvent >= isrKeptUntilEvent
+                || since(election)
+                        .filter(phase -> phase.earliestEvent() <= untilEvent)
+                        .anyMatch(phase -> (phase.state().hasLeader() && !phase.hasInIsr(node))
+                                || (phase.gap().includes(node) && phase.observedEvent() > untilEvent)
+                                || (phase.afterMissedEpochs() && phase.observedEvent() > election.observedEvent()));
     }
 
     /** Returns an event index before which no broker led in a later epoch than the given one. */
@@ -302,19 +242,20 @@ public final class PartitionTimeline {
 
     /** Returns the first event that shows a node rejoining the ISR after a fault, or {@link EventIndex#NEVER}. */
     public long rejoinedAfter(int node, RecordedFault fault) {
-        // A late report may describe a rejoin that preceded the fault. Only the controller's reports can rule that out.
-        return rejoinedAfter(node, fault.endEventOrNever(), isComplete() ? fault.beginIndex() : EventIndex.NONE, true);
+        return rejoinedAfter(node, fault.endEventOrNever(), fault.beginIndex(), true);
     }
 
     private long rejoinedAfter(int node, long observedAfterEvent, long notBeforeEvent, boolean afterRestart) {
         for (int i = 1; i < phases.size(); i++) {
             Phase phase = phases.get(i);
             boolean follows = phase.state().hasLeader() && phase.state().leader() != node;
+            // A late report may describe a rejoin that preceded a fault. Only reports without a gap can rule that out.
             if (phase.observedEvent() > observedAfterEvent
-                    && phase.earliestEvent() >= notBeforeEvent
+                    && (phase.earliestEvent() >= notBeforeEvent || phase.gap().includes(node))
                     && follows
                     && phase.hasInIsr(node)
-                    && (!phases.get(i - 1).hasInIsr(node) || (afterRestart && isElectedAfterHeal(i, node)))) {
+                    && (!phases.get(i - 1).hasInIsr(node)
+                            || (afterRestart && isElectedAfterHeal(i, node, observedAfterEvent)))) {
                 return phase.observedEvent();
             }
         }
@@ -324,9 +265,10 @@ public final class PartitionTimeline {
     /**
      * The controller removes a restarted broker from the ISR when it fences it, which is also when it elects a leader.
      */
-    private boolean isElectedAfterHeal(int position, int node) {
+    private boolean isElectedAfterHeal(int position, int node, long healEvent) {
         Phase phase = phases.get(position);
-        return mayHaveRejoinedIn(phase, node)
+        return phase.gap().includes(node)
+                && phase.confirmedEvent() > healEvent
                 && phase.state().leader() != phases.get(position - 1).state().leader();
     }
 

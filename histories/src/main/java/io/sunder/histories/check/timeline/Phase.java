@@ -1,20 +1,16 @@
 package io.sunder.histories.check.timeline;
 
-import io.sunder.histories.history.event.FaultEffects;
-import java.util.List;
-
 /**
  * A period in which a partition had one state. It began between {@code earliestEvent} and {@code observedEvent}.
  *
  * @param earliestEvent all events below this index preceded the phase
  * @param observedEvent index of the first event that reported the state
  * @param observedNanos time of that event
- * @param currentEvent index of the first report by the controller or, in an exact history, the leader; or
- *     {@link EventIndex#NEVER}
+ * @param currentEvent index of the first report by the controller, or {@link EventIndex#NEVER}
+ * @param appliedEvent index of the first event by which the leader had applied the state, or {@link EventIndex#NEVER}
  * @param confirmedEvent the phase lasted beyond all events below this index
  * @param afterMissedEpochs whether leader epochs before this phase were not observed
- * @param healed the effects of the faults that ended since the previous report. A replica that they affect may have
- *     left the ISR and rejoined it unobserved
+ * @param gap the replicas that may have left the ISR unobserved, between the previous phase and this one
  */
 public record Phase(
         ObservedState state,
@@ -22,22 +18,30 @@ public record Phase(
         long observedEvent,
         long observedNanos,
         long currentEvent,
+        long appliedEvent,
         long confirmedEvent,
         boolean afterMissedEpochs,
-        List<FaultEffects> healed) {
+        IsrGap gap) {
     public boolean hasInIsr(int node) {
         return state.isr().contains(node);
     }
 
-    Phase confirmed(long reportEvent, long untilEvent) {
+    /** Returns whether the controller reported the state. A broker's metadata may be out of date. */
+    public boolean isCurrent() {
+        return currentEvent != EventIndex.NEVER;
+    }
+
+    /** Returns this phase, prolonged by a later one with the same state. */
+    Phase prolongedBy(Phase later) {
         return new Phase(
                 state,
                 earliestEvent,
                 observedEvent,
                 observedNanos,
-                Math.min(currentEvent, reportEvent),
-                Math.max(confirmedEvent, untilEvent),
+                Math.min(currentEvent, later.currentEvent),
+                Math.min(appliedEvent, later.appliedEvent),
+                Math.max(confirmedEvent, later.confirmedEvent),
                 afterMissedEpochs,
-                healed);
+                gap);
     }
 }

@@ -1,47 +1,30 @@
 package io.sunder.histories.check.timeline;
 
-import io.sunder.histories.history.event.FaultEffects;
+import io.sunder.histories.check.timeline.Observation.Authority;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Turns the observations of a partition into its sequence of phases.
  *
  * <p>The controller's reports are complete and current, and are used for all epochs that they cover. A broker's
- * metadata can skip states, and can show an ISR that the leader has already changed. In a recorded history it therefore
- * bounds only the start of an epoch, and never the end of an ISR.
+ * metadata can skip states, and can show an ISR that the leader has already changed. It therefore bounds only the
+ * start of an epoch, and never the end of an ISR.
  */
 final class Phases {
     private final ObservedPartition observed;
     private final ReplicaEpochs epochs;
-    private final Set<Integer> replicas;
     private final List<Phase> phases = new ArrayList<>();
-    private final NavigableMap<Long, FaultEffects> heals;
-    private long previousEvent = EventIndex.NONE;
     private int generation;
 
-    private Phases(
-            ObservedPartition observed,
-            ReplicaEpochs epochs,
-            Set<Integer> replicas,
-            NavigableMap<Long, FaultEffects> heals) {
-        this.heals = heals;
+    private Phases(ObservedPartition observed, ReplicaEpochs epochs) {
         this.observed = observed;
         this.epochs = epochs;
-        this.replicas = replicas;
     }
 
-    /** Returns the phases; {@code heals} has the faults whose effects the reports can miss, by their end events. */
-    static List<Phase> of(
-            ObservedPartition observed,
-            ReplicaEpochs epochs,
-            Set<Integer> replicas,
-            Precision precision,
-            NavigableMap<Long, FaultEffects> heals) {
-        Phases builder = new Phases(observed, epochs, replicas, heals);
+    static List<Phase> of(ObservedPartition observed, ReplicaEpochs epochs) {
+        Phases builder = new Phases(observed, epochs);
         List<Observation> controller = observed.fromController();
         int firstEpoch = controller.isEmpty()
                 ? Integer.MAX_VALUE
@@ -50,45 +33,28 @@ final class Phases {
                 controller.stream().mapToInt(one -> one.state().epoch()).max().orElse(Integer.MAX_VALUE);
         observed.fromBrokers().stream()
                 .filter(one -> one.state().epoch() < firstEpoch)
-                .forEach(one -> builder.add(one, isCurrent(one, precision)));
-        controller.forEach(one -> builder.add(one, true));
+                .forEach(builder::add);
+        controller.forEach(builder::add);
         observed.fromBrokers().stream()
                 .filter(one -> one.state().epoch() > lastEpoch)
-                .forEach(one -> builder.add(one, isCurrent(one, precision)));
+                .forEach(builder::add);
         return builder.phases;
     }
 
-    private static boolean isCurrent(Observation fromBrokers, Precision precision) {
-        return precision == Precision.EXACT
-                && fromBrokers.knownTo().contains(fromBrokers.state().leader());
-    }
-
-    private void add(Observation observation, boolean current) {
+    private void add(Observation observation) {
         ObservedState state = observation.state();
-        long confirmedEvent = current ? observation.asOfEvent() : EventIndex.NONE;
-        long currentEvent = current ? observation.event() : EventIndex.NEVER;
-        List<FaultEffects> healed =
-                List.copyOf(heals.subMap(Math.min(previousEvent, observation.event()), observation.event())
-                        .values());
-        previousEvent = observation.event();
         int previousGeneration = generation;
         generation = observed.generation(observation.event());
         if (phases.isEmpty()) {
-            phases.add(new Phase(
-                    state,
-                    EventIndex.NONE,
-                    observation.event(),
-                    observation.timeNanos(),
-                    currentEvent,
-                    confirmedEvent,
-                    false,
-                    List.of()));
+            phases.add(phase(observation, EventIndex.NONE, false));
             return;
         }
         Phase last = phases.get(phases.size() - 1);
         boolean sameTopic = generation == previousGeneration;
-        if (sameTopic && !observation.afterGap() && healed.isEmpty() && state.equals(last.state())) {
-            phases.set(phases.size() - 1, last.confirmed(currentEvent, confirmedEvent));
+        if (sameTopic
+                && state.equals(last.state())
+                && (observation.gap().isEmpty() || (observation.authority() == Authority.CACHE && !last.isCurrent()))) {
+            phases.set(phases.size() - 1, last.prolongedBy(phase(observation, last.earliestEvent(), false)));
         } else if (!sameTopic
                 || state.epoch() < 0
                 || state.epoch() >= last.state().epoch()) {
@@ -104,23 +70,29 @@ final class Phases {
                     ? Math.min(
                             observation.event(), epochStart(state, last.state().epoch() + 1, missed))
                     : Math.max(last.earliestEvent(), last.confirmedEvent());
-            phases.add(new Phase(
-                    state,
-                    earliestEvent,
-                    observation.event(),
-                    observation.timeNanos(),
-                    currentEvent,
-                    confirmedEvent,
-                    missed,
-                    healed));
+            phases.add(phase(observation, earliestEvent, missed));
         }
+    }
+
+    private static Phase phase(Observation observation, long earliestEvent, boolean afterMissedEpochs) {
+        boolean current = observation.authority() != Authority.CACHE;
+        return new Phase(
+                observation.state(),
+                earliestEvent,
+                observation.event(),
+                observation.timeNanos(),
+                current ? observation.event() : EventIndex.NEVER,
+                observation.authority() == Authority.LEADER ? observation.event() : EventIndex.NEVER,
+                current ? observation.asOfEvent() : EventIndex.NONE,
+                afterMissedEpochs,
+                observation.gap());
     }
 
     /**
      * Returns an event index before which no broker led in the epoch. After missed epochs, any replica may have led.
      */
     private long epochStart(ObservedState state, int epoch, boolean missed) {
-        return (missed || !state.hasLeader() ? replicas.stream() : Stream.of(state.leader()))
+        return (missed || !state.hasLeader() ? observed.replicas().stream() : Stream.of(state.leader()))
                 .mapToLong(node -> epochs.notEnteredBefore(node, generation, epoch))
                 .min()
                 .orElse(EventIndex.NONE);

@@ -5,7 +5,6 @@ import static io.sunder.histories.verdict.Extent.seconds;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.PartitionReport;
-import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.Extent.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,28 +81,6 @@ public final class ReplicaTimeline {
     /** The logged changes that are no {@link ReplicaReport}, in event order. */
     private final Map<String, List<Logged<?>>> otherChanges = new TreeMap<>();
 
-    private boolean hasUndatedOffsets;
-
-    /** Returns whether a polled log end offset may be of any age. It cannot refute the excuse for a loss then. */
-    public boolean hasUndatedOffsets() {
-        return hasUndatedOffsets;
-    }
-
-    void add(String partition, PartitionReport report, Event event, Precision precision) {
-        if (precision == Precision.LAGGING
-                && report instanceof PartitionReport.Polled polled
-                && polled.logEnd().isPresent()
-                && polled.asOf().isEmpty()) {
-            hasUndatedOffsets = true;
-        }
-        add(
-                partition,
-                report,
-                event.index(),
-                event.time(),
-                precision == Precision.EXACT ? event.index() : EventIndex.NONE);
-    }
-
     /** Returns the reports of some partitions with further changes, which belong to no event of the history. */
     public ReplicaTimeline with(List<String> partitions, Function<String, List<LoggedChange>> changes) {
         ReplicaTimeline both = new ReplicaTimeline();
@@ -115,7 +92,7 @@ public final class ReplicaTimeline {
         return both;
     }
 
-    private void add(String partition, PartitionReport report, long index, long time, long asOf) {
+    void add(String partition, PartitionReport report, long index, long time, long asOf) {
         List<ReplicaReport> all = reports.computeIfAbsent(partition, name -> new ArrayList<>());
         if (report instanceof PartitionReport.Polled polled) {
             all.add(new ReplicaReport(
@@ -127,7 +104,7 @@ public final class ReplicaTimeline {
                     polled.logEnd().orElse(ABSENT),
                     polled.highWatermark().orElse(ABSENT),
                     ABSENT,
-                    Math.min(index, polled.asOf().orElse(asOf)),
+                    asOf,
                     false));
         } else if (report instanceof LoggedChange.RoleChange role) {
             all.add(new ReplicaReport(

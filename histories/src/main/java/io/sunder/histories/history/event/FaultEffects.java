@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -234,6 +235,17 @@ public final class FaultEffects {
     public boolean on(String name, Effect effect) {
         return affected.getOrDefault(effect, List.of())
                 .contains(effect == Effect.TOPIC_DELETION ? name : TopicIncarnations.kafkaName(name));
+    }
+
+    /** Returns whether any effect applies to a node, or to its link to one of some peers. */
+    public boolean disturbs(int node, Set<Integer> peers) {
+        return on(node, Effect.values()) || peers.stream().anyMatch(peer -> on(node + ">" + peer, Effect.PARTITION));
+    }
+
+    /** Returns whether any effect applies to a partition, or {@linkplain #disturbs disturbs} one of some nodes. */
+    public boolean affects(String partition, Set<Integer> nodes, Set<Integer> replicas) {
+        return Stream.of(Effect.values()).anyMatch(effect -> on(partition, effect))
+                || nodes.stream().anyMatch(node -> disturbs(node, replicas));
     }
 
     /** Returns whether a partition effect applies to anything other than links between two nodes. */
