@@ -30,7 +30,7 @@ public final class HistoryExport {
         try {
             return switch (format) {
                 case JSONL -> Rows.forEach(source, (row, first) -> text.row(row));
-                case EDN -> edn(source, new EdnWriter(text));
+                case EDN -> Rows.forEach(source, new JepsenExport(new EdnWriter(text)));
                 case CSV -> CsvExport.export(source, text);
             };
         } catch (UncheckedIOException e) {
@@ -38,21 +38,11 @@ public final class HistoryExport {
         }
     }
 
-    private static Optional<String> edn(HistorySource source, EdnWriter out) {
-        return Rows.forEach(source, (row, first) -> {
-            try {
-                out.row(row);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
     /** The supported export formats. */
     public enum ExportFormat {
         /** JSON Lines, the native format. Useful to decompress a history or to convert one from EDN. */
         JSONL,
-        /** EDN in the format of Jepsen histories, one map per line. Preserves every field. */
+        /** EDN in the format of Jepsen histories, one map per line; see {@link JepsenExport}. */
         EDN,
         /** One line per record sent or read; see {@link CsvExport}. */
         CSV;

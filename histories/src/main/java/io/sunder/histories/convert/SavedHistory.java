@@ -4,6 +4,7 @@ import io.sunder.histories.convert.merge.ImportedEvents;
 import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.SourceProfile;
 import io.sunder.histories.history.read.BoundedTree;
 import io.sunder.histories.history.read.HistoryReader;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
@@ -81,8 +82,12 @@ final class SavedHistory extends ImportFormat {
         }
 
         private void first(JsonNode node) {
+            if (node.equals(SourceProfile.jepsenHeader())) {
+                out.row(ImportedEvents.header(SourceProfile.JEPSEN, List.of(source), contractOverrides));
+                return;
+            }
             if (!node.has("format")) {
-                out.row(ImportedEvents.header("jepsen", List.of(source), contractOverrides));
+                out.row(ImportedEvents.header("history", List.of(source), contractOverrides));
                 events++;
             } else if (!contractOverrides.isEmpty()) {
                 throw new MalformedEventException(

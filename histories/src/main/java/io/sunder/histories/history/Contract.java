@@ -8,6 +8,7 @@ import io.sunder.histories.history.Contract.RecordRetention;
 import io.sunder.histories.history.Contract.RetentionLimits;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The guarantees that the effective configuration of a run gives for a topic. Written to the history header and to the
@@ -34,6 +35,7 @@ import java.util.Optional;
  *     offset
  * @param deliveryCountLimit the number of delivery attempts after which a share group archives a record
  * @param flushMessages the topic's {@code flush.messages}, at least 1; or {@link #NEVER_FLUSHED}
+ * @param clientTraits what the clients are known to do apart from their settings
  */
 public record Contract(
         Acks acks,
@@ -53,7 +55,8 @@ public record Contract(
         Lifetimes lifetimes,
         boolean resetsToEarliest,
         int deliveryCountLimit,
-        long flushMessages) {
+        long flushMessages,
+        Set<ClientTrait> clientTraits) {
     /** Kafka's default {@code group.share.delivery.count.limit}. */
     public static final int DEFAULT_DELIVERY_COUNT_LIMIT = 5;
 
@@ -61,6 +64,7 @@ public record Contract(
     public static final long NEVER_FLUSHED = Long.MAX_VALUE;
 
     public Contract {
+        clientTraits = Set.copyOf(clientTraits);
         if (minInsyncReplicas < 1 || replicationFactor < 1) {
             throw new IllegalArgumentException("min-insync-replicas and replication-factor must be at least 1, got "
                     + minInsyncReplicas + " and " + replicationFactor);
@@ -111,7 +115,8 @@ public record Contract(
                 Lifetimes.DEFAULT,
                 false,
                 DEFAULT_DELIVERY_COUNT_LIMIT,
-                NEVER_FLUSHED);
+                NEVER_FLUSHED,
+                Set.of());
     }
 
     /**
@@ -166,6 +171,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
 
+    public boolean has(ClientTrait trait) {
+        return clientTraits.contains(trait);
+    }
+
     /** Returns {@code min.insync.replicas} as a leader applies it: at most the replication factor. */
     public int effectiveMinIsr() {
         return Math.min(minInsyncReplicas, replicationFactor);
@@ -193,7 +202,8 @@ public record Contract(
                 weakerLifetimes(other),
                 resetsToEarliest,
                 deliveryCountLimit,
-                Math.max(flushMessages, other.flushMessages));
+                Math.max(flushMessages, other.flushMessages),
+                clientTraits);
     }
 
     /** The times of the log cleaner count only in a contract with compaction. */

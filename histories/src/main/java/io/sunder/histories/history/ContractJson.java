@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -84,7 +85,7 @@ public final class ContractJson {
      * {@code max-record-bytes}. {@code ordered-sends} is present only if it is false, and {@code resets-to-earliest} if
      * it is true. A compacted topic has {@code delete-retention-ms} and {@code min-compaction-lag-ms}. The other
      * {@link Lifetimes}, {@code delivery-count-limit} and {@code flush-messages} are present if they differ from
-     * Kafka's defaults.
+     * Kafka's defaults, and each {@link ClientTrait} if it is true.
      */
     public static ObjectNode write(Contract contract) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
@@ -113,6 +114,7 @@ public final class ContractJson {
         if (!contract.orderedSends()) {
             node.put(ORDERED_SENDS, false);
         }
+        Stream.of(ClientTrait.values()).filter(contract::has).forEach(trait -> node.put(trait.json(), true));
         write(contract.lifetimes(), node);
         if (contract.cleanupPolicy() != CleanupPolicy.COMPACT) {
             node.remove(COMPACTION_FIELDS);
@@ -166,7 +168,10 @@ public final class ContractJson {
                 lifetimes(node, defaults.lifetimes()),
                 flag(node, RESETS_TO_EARLIEST, defaults.resetsToEarliest()),
                 count(node, DELIVERY_COUNT_LIMIT, defaults.deliveryCountLimit()),
-                number(node, FLUSH_MESSAGES, defaults.flushMessages()));
+                number(node, FLUSH_MESSAGES, defaults.flushMessages()),
+                Stream.of(ClientTrait.values())
+                        .filter(trait -> flag(node, trait.json(), defaults.has(trait)))
+                        .collect(Collectors.toSet()));
     }
 
     private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
@@ -267,6 +272,7 @@ public final class ContractJson {
                 .put(RESETS_TO_EARLIEST, true)
                 .put(FLUSH_MESSAGES, Contract.NEVER_FLUSHED)
                 .put(DELIVERY_COUNT_LIMIT, Contract.DEFAULT_DELIVERY_COUNT_LIMIT);
+        Stream.of(ClientTrait.values()).forEach(trait -> all.put(trait.json(), true));
         write(NO_LIMITS, all);
         return write(Lifetimes.DEFAULT, all);
     }

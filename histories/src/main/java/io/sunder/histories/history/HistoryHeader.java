@@ -273,14 +273,10 @@ public record HistoryHeader(
         return limit;
     }
 
-    /** Kafka's verifiable producer sets retries=0, so that is the default for an import of its output. */
     private static Contract contract(JsonNode node) {
-        Contract contract = node.get("contract") == null
-                ? Contract.strictest()
-                : ContractJson.read(node.get("contract"), Contract.strictest());
-        boolean sentOnce = node.path("imported").path("from").asString("").equals("kafka-verifiable")
-                && !node.path("contract").has("retries");
-        return sentOnce ? contract.withoutRetries() : contract;
+        String tool = node.path("imported").path("from").asString("");
+        Contract defaults = ContractJson.read(SourceProfile.contractFields(tool), Contract.strictest());
+        return node.has("contract") ? ContractJson.read(node.get("contract"), defaults) : defaults;
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.sunder.histories.convert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static us.bpsm.edn.Keyword.newKeyword;
 
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.convert.HistoryExport.ExportFormat;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
@@ -11,7 +14,10 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -28,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import us.bpsm.edn.parser.Parsers;
 
 /** An export preserves the meaning of a history. */
 class ExportTest {
@@ -55,7 +62,8 @@ class ExportTest {
             int line = i;
             assertEquals(
                     EXACT.readTree(lines.get(i)),
-                    EXACT.readTree(back.get(i)),
+                    ((ObjectNode) EXACT.readTree(back.get(i).replaceFirst("\"member-(\\d+)\"", "$1")))
+                            .without("rebalance-log"),
                     () -> "line " + (line + 1) + ": " + lines.get(line));
         }
     }
@@ -89,7 +97,7 @@ class ExportTest {
         StringBuilder lines = new StringBuilder();
         for (int i = 0; i < 150; i++) {
             ObjectNode row = object(random, 3);
-            row.put("index", i);
+            row.put("index", i).put("time", i);
             row.put("type", string(random));
             row.put("f", string(random));
             row.set("process", random.nextBoolean() ? value(random, 0) : row.path("index"));
@@ -174,8 +182,73 @@ class ExportTest {
                 2: read 5 0=10
                 """);
         String[] lines = export(file, ExportFormat.EDN).split("\n", -1);
-        assertEquals("{:index 0, :time 0, :process 1, :type :invoke, :f :send, :value [[:send \"5\" 10]]}", lines[0]);
+        assertEquals(
+                "{:index 0, :time 0, :process 1, :type :invoke, :f :send, :value [[:send \"5\" 10]], :sunder-header nil}",
+                lines[0]);
         assertTrue(lines[3].endsWith(":type :ok, :f :poll, :value [[:poll {5 [[0 10]]}]]}"), lines[3]);
+    }
+
+    /** Applies the assertions of {@code jepsen.history}: increasing indexes, and an invocation for each completion. */
+    @TestFactory
+    Stream<DynamicTest> jepsenCanLoadEveryExample() throws IOException {
+        return Stream.concat(examples().stream(), Stream.of(crashesAndRebalances()))
+                .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> {
+                    Set<Object> running = new HashSet<>();
+                    long last = -1;
+                    for (Map<?, ?> op : operations(file)) {
+                        for (String field : List.of("index", "time", "process", "type", "f")) {
+                            assertNotNull(op.get(newKeyword(field)), op::toString);
+                        }
+                        assertTrue((Long) op.get(newKeyword("index")) > last, op::toString);
+                        last = (Long) op.get(newKeyword("index"));
+                        if (op.get(newKeyword("process")) instanceof Long client) {
+                            boolean invokes = op.get(newKeyword("type")).equals(newKeyword("invoke"));
+                            assertTrue(invokes ? running.add(client) : running.remove(client), op::toString);
+                        }
+                    }
+                }));
+    }
+
+    @Test
+    void crashesAndRebalancesHaveJepsensFormAndKeepTheirMeaning() throws IOException {
+        Path file = crashesAndRebalances();
+        List<Map<?, ?>> operations = operations(file);
+        assertEquals(
+                parse("[{:type \"revoked\", :keys [\"a-0\"]} {:type \"assigned\", :keys [0]}]"),
+                operations.get(6).get(newKeyword("rebalance-log")));
+        assertEquals(5L, operations.get(6).get(newKeyword("commit-invoked")));
+        assertEquals(
+                parse("{:a-0 {:as-of 0}, :b-0 {:as-of 7}}"), operations.get(9).get(newKeyword("value")));
+
+        Path edn = Files.writeString(folder.resolve("x.edn"), export(file, ExportFormat.EDN));
+        HistoryIndex back = HistoryIndex.of(edn);
+        assertEquals(HistoryIndex.of(file).header(), back.header());
+        assertTrue(back.groups().all().iterator().next().rebalancesRecorded());
+    }
+
+    private Path crashesAndRebalances() throws IOException {
+        return Files.writeString(folder.resolve("crashes.jsonl"), """
+                {"format":"sunder-history/1","contract":{"acks":"1"}}
+                {"index":0,"process":7,"type":"info","f":"crash"}
+                {"index":1,"process":1,"type":"invoke","f":"txn","value":[["poll"]]}
+                {"index":2,"process":1,"type":"info","f":"rebalance","value":{"revoked":["a-0"]}}
+                {"index":3,"process":1,"type":"info","f":"rebalance","value":{"assigned":{"0":0},"lost":[]}}
+                {"index":4,"process":2,"type":"info","f":"rebalance","value":{"revoked":["0"]}}
+                {"index":5,"process":1,"type":"ok","f":"txn","value":[["poll",{}]],"commit-invoked":4}
+                {"index":6,"process":1,"type":"info","f":"crash"}
+                {"index":7,"process":"nemesis","type":"info","f":"x","value":{"a-0":{"as-of":0},"b-0":{"as-of":6}}}
+                """);
+    }
+
+    private static List<Map<?, ?>> operations(Path file) throws IOException {
+        return export(file, ExportFormat.EDN)
+                .lines()
+                .<Map<?, ?>>map(line -> (Map<?, ?>) parse(line))
+                .toList();
+    }
+
+    private static Object parse(String edn) {
+        return Parsers.newParser(Parsers.defaultConfiguration()).nextValue(Parsers.newParseable(edn));
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -139,7 +140,8 @@ public final class EffectiveContract {
                 Lifetimes.DEFAULT,
                 false,
                 Contract.DEFAULT_DELIVERY_COUNT_LIMIT,
-                Contract.NEVER_FLUSHED);
+                Contract.NEVER_FLUSHED,
+                Set.of());
     }
 
     /** Returns whether a producer with these properties is effectively idempotent. */

@@ -88,9 +88,7 @@ final class Absences {
     private void skipped(int row, int gap) {
         boolean wasRead = records.wasRead(row);
         boolean conclusive = wasRead && isConfirmed(row, gap);
-        if ((!conclusive && losses.mayBeOfEarlierLog(gap, row))
-                || (wasRead
-                        && PollOrder.shared(partition, gap, records.offset(row)).isPresent())) {
+        if (!conclusive && losses.mayBeOfEarlierLog(gap, row)) {
             return;
         }
         Ruling deletion = cleanup.deletion(row, partition.absence(gap));

@@ -58,21 +58,6 @@ public final class PollOrder {
         report.compared(Guarantee.MONOTONIC_READS, continued, "read");
     }
 
-    /**
-     * Returns the reason why a skip within a poll is only a note: the group may be a share group, and another member
-     * received the record.
-     */
-    static Optional<String> shared(PartitionCheck partition, int gap, long offset) {
-        Gaps gaps = partition.index().gaps();
-        return partition.index().groups().stream()
-                .filter(progress -> gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        && progress.group().maybeShared(gaps.process(gap))
-                        && progress.received().has(offset))
-                .findFirst()
-                .map(progress -> "another member of " + progress.group().describe()
-                        + " received it, and the history does not rule out a share group");
-    }
-
     private AnomalyKind skip(int gap) {
         return gaps.kind(gap) == Gaps.Kind.WITHIN_POLL ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
     }
@@ -105,12 +90,7 @@ public final class PollOrder {
 
     private void skipped(int gap, PartitionCheck.RuledRecord record) {
         int row = record.row();
-        Optional<String> shared = shared(partition, gap, records.offset(row));
-        if (shared.isPresent()) {
-            report.add(skipped(skip(gap), new Note(shared), gap, row, record.count(), records.firstRead(row)));
-        } else {
-            report.add(skipped(skip(gap), record.ruling(), gap, row, record.count(), records.firstRead(row)));
-        }
+        report.add(skipped(skip(gap), record.ruling(), gap, row, record.count(), records.firstRead(row)));
     }
 
     private Anomaly skipped(AnomalyKind kind, Judgement ruling, int gap, int row, int count, long read) {

@@ -54,7 +54,8 @@ final class RepeatedProcessing {
         Map<Long, Optional<Consumption>> overlaps = lastConsumed.subMap(later.from(), later.to());
         Records records = partition.records();
         overlaps.forEach((fromOffset, earlier) -> {
-            int row = earlier.isEmpty()
+            // A transaction that polls a record twice commits its offset once.
+            int row = earlier.isEmpty() || earlier.get().transaction() == later.transaction()
                     ? Records.NONE
                     : records.firstBetween(fromOffset, lastConsumed.higherKey(fromOffset), records::wasRead);
             if (row != Records.NONE) {

@@ -118,6 +118,11 @@ final class GroupMember {
         position.time = event.time();
     }
 
+    /** Forgets the position in a partition that a rebalance moved at an unknown time. */
+    void mayHaveBeenReassigned(int partition) {
+        position(partition).next = Records.NONE;
+    }
+
     /** Records that a poll returned records of one partition. */
     void received(GroupProgress progress, Event event, int group, long invoked, boolean shared) {
         int first = event.groupStart(group);
@@ -158,6 +163,9 @@ final class GroupMember {
     }
 
     private boolean mayHaveRebalanced(MemberPosition position, Event event) {
+        if (group.logsRebalances && position.event == event.index()) {
+            return false; // the operation would list a rebalance between its own polls
+        }
         return group.members > 1
                 || group.changedAt > position.event
                 || event.time() - position.time > MAX_POLL_INTERVAL_NANOS

@@ -5,12 +5,14 @@ import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.GroupProgress.HighFetch;
 import io.sunder.histories.check.index.GroupProgress.LowFetch;
 import io.sunder.histories.check.timeline.Faults;
+import io.sunder.histories.history.ClientTrait;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
+import io.sunder.histories.history.read.PartitionIds;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Collection;
@@ -29,6 +31,7 @@ public final class Groups {
     private static final String UNNAMED = "";
 
     private final IntFunction<PartitionIndex> partitions;
+    private final PartitionIds partitionIds;
     private final Map<String, ObservedGroup> byName = new LinkedHashMap<>();
     private final Long2ObjectOpenHashMap<GroupMember> members = new Long2ObjectOpenHashMap<>();
     /** Processes that use manual assignment, in a history in which other consumers are implicitly group members. */
@@ -37,10 +40,12 @@ public final class Groups {
     private final Faults faults;
     private Assignment assignment = Assignment.ASSIGN;
     private boolean resetsToEarliest;
+    private boolean logsRebalances;
 
     /** Creates an empty tracker; {@code partitions} returns the index of a partition by its id. */
-    Groups(IntFunction<PartitionIndex> partitions, Faults faults) {
+    Groups(IntFunction<PartitionIndex> partitions, PartitionIds partitionIds, Faults faults) {
         this.partitions = partitions;
+        this.partitionIds = partitionIds;
         this.faults = faults;
     }
 
@@ -48,6 +53,7 @@ public final class Groups {
     void contract(Contract found) {
         assignment = found.assignment();
         resetsToEarliest = found.resetsToEarliest();
+        logsRebalances = found.has(ClientTrait.LOGS_REBALANCES);
     }
 
     /** Returns whether the history may contain groups. */
@@ -97,12 +103,13 @@ public final class Groups {
 
     private GroupMember member(Event event, ObservedGroup group, boolean subscribed, long since) {
         group.resetsToEarliest = resetsToEarliest;
+        group.logsRebalances = logsRebalances;
         return new GroupMember(event.process(), group, subscribed, event.seekToBeginning(), since, faults);
     }
 
     private GroupMember join(GroupMember member, Event event) {
         members.put(member.process, member);
-        member.group.joined(member.process, event.index());
+        member.group.joined(event.index());
         return member;
     }
 
@@ -153,6 +160,7 @@ public final class Groups {
 
     private void polled(GroupMember member, Event event, OpenOperation operation, int transaction) {
         for (int group = 0; group < event.groups(); group++) {
+            applyRebalanceLog(member, event);
             boolean empty = event.groupStart(group) == event.groupEnd(group);
             if (!empty && event.recordOffset(event.groupStart(group)) != Event.UNKNOWN_OFFSET) {
                 GroupProgress progress = progress(member.group, event.groupPartition(group));
@@ -162,8 +170,19 @@ public final class Groups {
                 processed(member.group, event, group, transaction);
             }
         }
+        applyRebalanceLog(member, event);
         if (transaction != Records.NONE && event.type() != EventType.OK) {
             member.resetPositions(); // after an abort, the client rewinds to the committed offsets
+        }
+    }
+
+    /** A rebalance that a completion lists may have preceded or followed each poll of the operation. */
+    private void applyRebalanceLog(GroupMember member, Event event) {
+        if (logsRebalances) {
+            for (String partition : event.rebalanced()) {
+                member.group.rebalancesRecorded = true;
+                member.mayHaveBeenReassigned(partitionIds.id(partition));
+            }
         }
     }
 

@@ -64,7 +64,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Flushes flushes = new Flushes();
     private final SendSlots sendSlots = new SendSlots();
     private final ExternalLogs externalLogs = new ExternalLogs();
-    private final Groups groups = new Groups(this::partition, faults);
+    private final Groups groups = new Groups(this::partition, partitionIds, faults);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
     private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times, clients);
     private final ReadIndexer reads =

@@ -1,13 +1,9 @@
 package io.sunder.histories.check.index;
 
-import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
-
 /** A consumer group or share group and its membership. */
 public final class ObservedGroup {
     String name;
-    private final LongOpenHashSet allMembers = new LongOpenHashSet();
     int members;
-    boolean hadSeveralMembers;
     long changedAt = Records.NONE;
     boolean rebalancesRecorded;
     boolean commits;
@@ -18,14 +14,15 @@ public final class ObservedGroup {
     /** Whether a member starts at the log start offset if the group has no committed offset. */
     boolean resetsToEarliest;
 
+    /** Whether each operation of a member lists the rebalances between its polls. */
+    boolean logsRebalances;
+
     ObservedGroup(String name) {
         this.name = name;
     }
 
-    void joined(long process, long event) {
-        allMembers.add(process);
+    void joined(long event) {
         members++;
-        hadSeveralMembers |= members > 1;
         changedAt = event;
     }
 
@@ -47,15 +44,6 @@ public final class ObservedGroup {
     /** Returns whether the history records the group's rebalances. If so, it records all of them. */
     public boolean rebalancesRecorded() {
         return rebalancesRecorded;
-    }
-
-    /**
-     * Returns whether this may be a share group, whose members consume one partition concurrently: it never
-     * committed an offset, and no partition assignment was recorded. Returns false if the process was never a
-     * member.
-     */
-    public boolean maybeShared(long process) {
-        return hadSeveralMembers && allMembers.contains(process) && !commits && !rebalancesRecorded;
     }
 
     /** Returns whether a member's client library commits by itself. */

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.history.ClientTrait;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
@@ -19,6 +20,7 @@ final class SendIndexer {
     private final Transactions transactions;
     private Acks assumedAcks = Acks.NONE;
     private boolean idempotenceAssumed;
+    private boolean transactionalBatches;
     private boolean any;
     private long acknowledged;
 
@@ -39,11 +41,13 @@ final class SendIndexer {
                 header.requirements().hasSetting("acks") ? header.judgedBy().acks() : Acks.NONE;
         idempotenceAssumed = header.requirements().hasSetting("idempotence")
                 && header.judgedBy().idempotence();
+        // A producer that is not idempotent cannot use transactions.
+        transactionalBatches = header.judgedBy().has(ClientTrait.TRANSACTIONAL_BATCHES)
+                && header.judgedBy().idempotence();
     }
 
     void invoked(Event event, OpenOperation operation) {
-        // Treat a send of several records as a transaction; otherwise each record would be a separate operation.
-        boolean txn = event.kind() == OperationKind.TXN || event.sends() > 1;
+        boolean txn = event.kind() == OperationKind.TXN || (transactionalBatches && event.sends() > 1);
         int transaction = txn ? transactions.invoked(event.process(), event.index()) : Records.NONE;
         for (int i = 0; i < event.sends(); i++) {
             invoked(event, i, transaction, operation);

@@ -7,6 +7,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.SourceProfile;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +81,7 @@ public final class ImportedEvents {
 
     /**
      * Returns the header of an imported history. It names the sources and does not require a final read.
-     * {@code contractOverrides} holds the fields that differ from the strictest contract, as
+     * {@code contractOverrides} holds the fields that differ from the tool's {@link SourceProfile}, as
      * {@link ContractJson#parseFields} returns them.
      */
     public static ObjectNode header(String tool, List<HistorySource> sources, ObjectNode contractOverrides) {
@@ -95,6 +96,9 @@ public final class ImportedEvents {
                                 .toList(),
                         new Expectations(1, OptionalLong.empty(), false))
                 .toJson();
+        SourceProfile.contractFields(tool)
+                .forEachEntry((field, known) -> header.withObject("contract")
+                        .set(field, contractOverrides.has(field) ? contractOverrides.get(field) : known));
         ObjectNode imported = header.putObject("imported");
         imported.put("from", tool);
         ArrayNode files = imported.putArray("files");

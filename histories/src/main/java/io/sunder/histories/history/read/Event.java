@@ -75,6 +75,7 @@ public final class Event {
 
     Optional<JsonNode> value = Optional.empty();
     List<TruncatedPosition> truncated = List.of();
+    List<String> rebalanced = List.of();
     final ReplicaLogs logs = new ReplicaLogs();
     private int sends;
     private int[] sendPartitions = new int[4];
@@ -124,6 +125,7 @@ public final class Event {
         error = null;
         value = Optional.empty();
         truncated = List.of();
+        rebalanced = List.of();
         recordKeys = NO_RECORD_KEYS;
         tombstones.clear();
         ranges = 0;
@@ -234,6 +236,11 @@ public final class Event {
     /** For an unsuccessful poll or transaction, returns the truncations that the consumer reported. */
     public List<TruncatedPosition> truncated() {
         return truncated;
+    }
+
+    /** For a completion, returns the partitions that were assigned or revoked at some time during the operation. */
+    public List<String> rebalanced() {
+        return rebalanced;
     }
 
     /** Returns the value of a nemesis or observer event, or of an operation on transactional state. */

@@ -4,6 +4,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.StrictJson;
 import io.sunder.histories.history.read.ReplicaLogs.ReplicaReads;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,19 +15,30 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Parses the JSON of one row into an {@link Event}, token by token. A tree is built only for nemesis and observer
  * events, and for events whose {@code value} precedes their {@code f} and {@code process}.
  */
 public final class EventParser {
+    /** Precedes the number of the process in a rebalance that was exported for Jepsen, whose clients cannot have one. */
+    public static final String MEMBER = "member-";
+
     private static final Acks[] ACKS = Acks.values();
     private static final EventType[] TYPES = EventType.values();
     private static final OperationKind[] KINDS = OperationKind.values();
 
     /** The fields whose parsers describe an invalid element without naming the field. */
-    private static final Set<String> NESTED_FIELDS =
-            Set.of("value", "record-keys", "tombstones", "consumed", "leader-epochs", "positions", "truncated");
+    private static final Set<String> NESTED_FIELDS = Set.of(
+            "value",
+            "record-keys",
+            "tombstones",
+            "consumed",
+            "leader-epochs",
+            "positions",
+            "truncated",
+            "rebalance-log");
 
     private static final Set<OperationKind> RETURN_OFFSETS =
             Set.of(OperationKind.END_OFFSETS, OperationKind.COMMIT, OperationKind.COMMITTED_OFFSETS);
@@ -161,6 +173,7 @@ public final class EventParser {
             case "leader-epochs" -> leaderEpochs(parser);
             case "positions" -> positions(parser);
             case "truncated" -> truncated(parser);
+            case "rebalance-log" -> rebalanceLog(parser);
             case "error" -> error(parser);
             case "value" -> {
                 if (!hasF || !hasProcess) {
@@ -296,6 +309,21 @@ public final class EventParser {
         event.truncated = List.copyOf(positions);
     }
 
+    /** Parses {@code [{"type":"revoked","keys":["orders-0"]}]}. */
+    private void rebalanceLog(JsonParser parser) {
+        if (parser.currentToken() != JsonToken.START_ARRAY) {
+            reject(parser, "a list of rebalances");
+            return;
+        }
+        List<String> keys = new ArrayList<>();
+        for (JsonNode rebalance : BoundedTree.read(parser)) {
+            for (JsonNode key : StrictJson.read(rebalance.path("keys"), "keys", ArrayNode.class)) {
+                keys.add(key.isIntegralNumber() ? key.asString() : StrictJson.read(key, "a key", String.class));
+            }
+        }
+        event.rebalanced = List.copyOf(keys);
+    }
+
     private static long nextOffsetOrNull(JsonParser parser) {
         return parser.nextToken() == JsonToken.VALUE_NULL
                 ? Event.UNKNOWN_OFFSET
@@ -348,6 +376,8 @@ public final class EventParser {
             event.process = Event.NEMESIS;
         } else if (token == JsonToken.VALUE_STRING && Tokens.isString(parser, "observer")) {
             event.process = Event.OBSERVER;
+        } else if (token == JsonToken.VALUE_STRING && parser.getString().matches(MEMBER + "\\d{1,18}")) {
+            event.process = Long.parseLong(parser.getString().substring(MEMBER.length()));
         } else {
             throw new MalformedEventException(
                     "process must be an integer, \"nemesis\" or \"observer\", found " + Tokens.quoted(parser));

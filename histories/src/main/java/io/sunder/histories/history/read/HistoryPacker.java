@@ -189,6 +189,7 @@ public final class HistoryPacker implements Rows.Handler {
                 || event.error != null
                 || event.value.isPresent()
                 || !event.truncated.isEmpty()
+                || !event.rebalanced.isEmpty()
                 || event.commitInvoked != Event.UNKNOWN_COMMIT
                 || !event.groupName.isEmpty()
                 || !event.clientId.isEmpty()
@@ -264,6 +265,8 @@ public final class HistoryPacker implements Rows.Handler {
             outline.put(event.leaderEpoch(i));
             outline.put(event.leaderEpochOffset(i));
         }
+        outline.put(event.rebalanced.size());
+        event.rebalanced.forEach(outline::put);
         outline.put(event.truncated.size());
         for (TruncatedPosition truncated : event.truncated) {
             outline.put(truncated.partition());

@@ -228,6 +228,11 @@ public final class PackedHistory {
         for (int count = outline.integer(); count > 0; count--) {
             event.addLeaderEpoch(ids[outline.integer()], outline.integer(), outline.number());
         }
+        List<String> rebalanced = new ArrayList<>(0);
+        for (int count = outline.integer(); count > 0; count--) {
+            rebalanced.add(outline.text());
+        }
+        event.rebalanced = List.copyOf(rebalanced);
         List<TruncatedPosition> truncated = new ArrayList<>(0);
         for (int count = outline.integer(); count > 0; count--) {
             truncated.add(new TruncatedPosition(outline.text(), outline.number(), outline.number()));

@@ -1,6 +1,7 @@
 package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.SourceProfile;
 import io.sunder.histories.history.read.LineFeed.LongLineException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,12 +13,17 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Splits a history into rows and passes them to a handler. A row is one top-level object of the file: the header or an
- * event. A truncated last row causes a warning, and a malformed row an error.
+ * event. A truncated last row causes a warning, and a malformed row an error. A history in EDN that has no header gets
+ * {@linkplain SourceProfile#jepsenHeader that of Jepsen} as its first row.
  */
 public final class Rows {
     /** A mapper with size limits that no legitimate history reaches. */
@@ -28,6 +34,9 @@ public final class Rows {
                             .build())
                     .build())
             .build();
+
+    /** The field of the first operation that has the header of an export to EDN; nil if the history had none. */
+    public static final String EMBEDDED_HEADER = "sunder-header";
 
     /** Does not close the feed at the end of a chunk. */
     private static final ObjectReader READER = MAPPER.reader().without(StreamReadFeature.AUTO_CLOSE_SOURCE);
@@ -41,6 +50,7 @@ public final class Rows {
     private long lastRow;
     private long lastCompleteLine;
     private boolean inRow;
+    private boolean edn;
     private Optional<String> truncatedRow = Optional.empty();
 
     private Rows(HistorySource source, Handler handler) {
@@ -94,8 +104,17 @@ public final class Rows {
         }
     }
 
+    /** Reads the row at whose START_OBJECT the parser is positioned, without rounding any number. */
+    public static ObjectNode tree(JsonParser row) {
+        return (ObjectNode) READER.with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                .readTree(row);
+    }
+
     private Optional<String> read() throws InterruptedException {
         try (RowFeed feed = source.open()) {
+            edn = feed instanceof EdnFeed;
             rows(feed);
             return feed.truncation()
                     .map(reason -> reason
@@ -123,7 +142,7 @@ public final class Rows {
     private final class HandlerFastPath implements RowFeed.FastPath {
         @Override
         public int tryParse(byte[] buffer, int from) {
-            return handler.row(buffer, from);
+            return edn && rows == 0 ? -1 : handler.row(buffer, from);
         }
 
         @Override
@@ -160,13 +179,36 @@ public final class Rows {
             throw new MalformedEventException("there is more than one JSON object on the line");
         }
         inRow = true;
-        handler.row(parser, rows++ == 0);
+        if (edn && rows == 0) {
+            firstOfEdn(tree(parser));
+        } else {
+            handler.row(parser, rows++ == 0);
+        }
         if (feed.row(parser) != lastRow) {
             throw new MalformedEventException(UNFINISHED);
         }
         inRow = false;
         lastCompleteLine = rowLine;
         handler.ended(rowLine);
+    }
+
+    private void firstOfEdn(ObjectNode row) throws InterruptedException {
+        JsonNode header = row.has(EMBEDDED_HEADER) ? row.remove(EMBEDDED_HEADER) : SourceProfile.jepsenHeader();
+        if (!row.has("format") && !header.isNull()) {
+            if (!header.has("format")) {
+                throw new MalformedEventException(EMBEDDED_HEADER + " must be a map with a format, or nil");
+            }
+            row(header);
+            handler.ended(rowLine);
+        }
+        row(row);
+    }
+
+    private void row(JsonNode row) throws InterruptedException {
+        try (JsonParser tokens = MAPPER.treeAsTokens(row)) {
+            tokens.nextToken();
+            handler.row(tokens, rows++ == 0);
+        }
     }
 
     private void invalid(RowFeed feed, JsonParser parser, JacksonException e) {

@@ -6,6 +6,9 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Streams JSON rows as EDN in the format of Jepsen histories, one map per line. Field names, {@code :type}, {@code :f},
@@ -51,6 +54,11 @@ public final class EdnWriter {
             }
         }
         out.write(separator.equals("{") ? "{}\n" : "}\n");
+    }
+
+    /** Returns the name of a partition in the form that it has as a key of a poll. */
+    public static JsonNode partition(String name) {
+        return INTEGER.matcher(name).matches() ? LongNode.valueOf(Long.parseLong(name)) : StringNode.valueOf(name);
     }
 
     /** Writes an element of an event's value. If it is a micro-operation, its name becomes a keyword. */
