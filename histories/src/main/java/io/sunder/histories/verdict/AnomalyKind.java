@@ -149,18 +149,9 @@ public enum AnomalyKind implements AnomalySelector {
             CONSISTENT_READS, "stale-end-offset", "an end offset does not include a previously committed record"),
     UNSTABLE_END_OFFSET(
             ATOMICITY, "unstable-end-offset", "an end offset under read_committed lies beyond an open transaction"),
-    G0(ATOMICITY, "G0", "a cycle of transactions with write-write dependencies only"),
-    G0_PROCESS(ATOMICITY, "G0-process", "a G0 cycle that includes a process-order dependency"),
-    G0_REALTIME(ATOMICITY, "G0-realtime", "a G0 cycle that includes a real-time dependency"),
-    G1C(ATOMICITY, "G1c", "a cycle of transactions with write-read and possibly write-write dependencies"),
+    G1C(ATOMICITY, "G1c", "a cycle of transactions in which each read a record of the previous one"),
     G1C_PROCESS(ATOMICITY, "G1c-process", "a G1c cycle that includes a process-order dependency"),
     G1C_REALTIME(ATOMICITY, "G1c-realtime", "a G1c cycle that includes a real-time dependency"),
-    G_SINGLE(ATOMICITY, "G-single", "a cycle of transactions in which one read missed a later write"),
-    G_SINGLE_PROCESS(ATOMICITY, "G-single-process", "a G-single cycle that includes a process-order dependency"),
-    G_SINGLE_REALTIME(ATOMICITY, "G-single-realtime", "a G-single cycle that includes a real-time dependency"),
-    G2(ATOMICITY, "G2", "a cycle of transactions in which several reads missed later writes"),
-    G2_PROCESS(ATOMICITY, "G2-process", "a G2 cycle that includes a process-order dependency"),
-    G2_REALTIME(ATOMICITY, "G2-realtime", "a G2 cycle that includes a real-time dependency"),
     HIGH_WATERMARK_REGRESSION(
             REPLICATION, "high-watermark-regression", "a replica's high watermark decreased without a restart"),
     COMMITTED_TRUNCATION(

@@ -70,7 +70,7 @@ class TransactionCyclesTest extends HistoryCases {
                         2: doubt
                         3: read a 0=10, b 0=20
                         """),
-                historyCase("a cycle with a ww edge is only a note", "valid G1c/note*1", """
+                historyCase("the order of two writes is not a dependency", "valid", """
                         1: begin a 10 | poll
                         2: begin a 20 | b 21
                         2: commit a 20 @ 1 | b 21 @ 0
@@ -143,47 +143,19 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> writes() {
         return Stream.of(
-                historyCase("records interleave in two partitions", "valid G0/note*1", """
+                historyCase("records interleave in two partitions", "valid", """
                         1: begin a 10 | b 11
                         2: begin a 20 | b 21
                         1: commit a 10 @ 0 | b 11 @ 1
                         2: commit a 20 @ 1 | b 21 @ 0
                         3: read a 0=10 1=20, b 0=21 1=11
                         """),
-                historyCase("records interleave in one partition", "valid int-send-skip/note*1 G0/note*1", """
+                historyCase("records interleave in one partition", "valid int-send-skip/note*1", """
                         1: begin a 10 | a 11
                         2: begin a 20
                         1: commit a 10 @ 0 | a 11 @ 2
                         2: commit a 20 @ 1
                         3: read a 0=10 1=20 2=11
-                        """),
-                historyCase("the order is the same in both partitions", "valid", """
-                        1: begin a 10 | b 11
-                        2: begin a 20 | b 21
-                        1: commit a 10 @ 0 | b 11 @ 0
-                        2: commit a 20 @ 1 | b 21 @ 1
-                        3: read a 0=10 1=20, b 0=11 1=21
-                        """),
-                historyCase("a transaction spans two transactions of one process", "valid G0-process/note*1", """
-                        2: begin a 20 | b 21
-                        1: whole a 10 @ 1
-                        1: whole b 11 @ 0
-                        2: commit a 20 @ 0 | b 21 @ 1
-                        3: read a 0=20 1=10, b 0=11 1=21
-                        """),
-                historyCase("a transaction spans two consecutive transactions", "valid G0-realtime/note*1", """
-                        2: begin a 20 | b 21
-                        1: whole a 10 @ 1
-                        4: whole b 11 @ 0
-                        2: commit a 20 @ 0 | b 21 @ 1
-                        3: read a 0=20 1=10, b 0=11 1=21
-                        """),
-                historyCase("non-transactional sends form no cycle", "valid", """
-                        2: begin a 20 | b 21
-                        1: send a 10 @ 1
-                        1: send b 11 @ 0
-                        2: commit a 20 @ 0 | b 21 @ 1
-                        3: read a 0=20 1=10, b 0=11 1=21
                         """),
                 historyCase("a real-time reorder is not also a cycle", "invalid realtime-reorder/violation*1", """
                         1: begin a 10
@@ -196,57 +168,14 @@ class TransactionCyclesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> missedWrites() {
         return Stream.of(
-                historyCase("half of a transaction is read", "valid G-single/note*1", """
+                historyCase("half of a transaction is read", "valid", """
                         5: send a 9 @ 0
                         1: begin poll | poll
                         2: whole a 20 @ 1 | b 21 @ 0
                         1: commit poll a 0=9 | poll b 0=21
                         3: read a 0=9 1=20, b 0=21
                         """),
-                historyCase("the whole transaction is read", "valid", """
-                        5: send a 9 @ 0
-                        1: begin poll | poll
-                        2: whole a 20 @ 1 | b 21 @ 0
-                        1: commit poll a 0=9 1=20 | poll b 0=21
-                        3: read a 0=9 1=20, b 0=21
-                        """),
-                historyCase("a lagging reader has not missed a write", "valid", """
-                        5: send a 9 @ 0
-                        2: whole a 20 @ 1 | b 21 @ 0
-                        1: begin poll | poll
-                        1: commit poll a 0=9 | poll b 0=21
-                        3: read a 0=9 1=20, b 0=21
-                        """),
-                historyCase("non-transactional polls are not snapshots", "valid", """
-                        5: send a 9 @ 0
-                        1: poll
-                        2: whole a 20 @ 1 | b 21 @ 0
-                        1: ok a 0=9, b 0=21
-                        3: read a 0=9 1=20, b 0=21
-                        """),
-                historyCase(
-                        "one process writes and reads during an open transaction",
-                        "valid G-single-process/note*1",
-                        """
-                        5: send a 9 @ 0
-                        2: begin a 20 | c 21
-                        1: whole c 30 @ 1
-                        1: whole poll a 0=9
-                        2: commit a 20 @ 1 | c 21 @ 0
-                        3: read a 0=9 1=20, c 0=21 1=30
-                        """),
-                historyCase(
-                        "two processes write and read during an open transaction",
-                        "valid G-single-realtime/note*1",
-                        """
-                        5: send a 9 @ 0
-                        2: begin a 20 | c 21
-                        1: whole c 30 @ 1
-                        4: whole poll a 0=9
-                        2: commit a 20 @ 1 | c 21 @ 0
-                        3: read a 0=9 1=20, c 0=21 1=30
-                        """),
-                historyCase("each transaction misses the other's write", "valid G2/note*1", """
+                historyCase("each transaction misses the other's write", "valid", """
                         5: send a 9 @ 0
                         5: send b 8 @ 0
                         1: begin poll | a 12
@@ -254,28 +183,6 @@ class TransactionCyclesTest extends HistoryCases {
                         1: commit poll b 0=8 | a 12 @ 1
                         2: commit poll a 0=9 | b 13 @ 1
                         3: read a 0=9 1=12, b 0=8 1=13
-                        """),
-                historyCase("two missed writes, linked by process order", "valid G2-process/note*1", """
-                        5: send a 9 @ 0
-                        5: send b 8 @ 0
-                        4: begin b 30 | c 31
-                        1: begin poll
-                        2: whole a 20 @ 1
-                        2: whole poll b 0=8
-                        1: commit poll a 0=9, c 0=31
-                        4: commit b 30 @ 1 | c 31 @ 0
-                        3: read a 0=9 1=20, b 0=8 1=30, c 0=31
-                        """),
-                historyCase("two missed writes, linked by real-time order", "valid G2-realtime/note*1", """
-                        5: send a 9 @ 0
-                        5: send b 8 @ 0
-                        4: begin b 30 | c 31
-                        1: begin poll
-                        2: whole a 20 @ 1
-                        6: whole poll b 0=8
-                        1: commit poll a 0=9, c 0=31
-                        4: commit b 30 @ 1 | c 31 @ 0
-                        3: read a 0=9 1=20, b 0=8 1=30, c 0=31
                         """));
     }
 

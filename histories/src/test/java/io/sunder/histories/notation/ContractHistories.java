@@ -417,17 +417,8 @@ public final class ContractHistories {
     }
 
     private static void cycles(Map<String, String> rows) {
-        rows.put("`G0`", """
-                1: begin a 10 | b 11
-                2: begin a 20 | b 21
-                CHANGE
-                1: commit a 10 @ 0 | b 11 @ 1
-                2: commit a 20 @ 1 | b 21 @ 0
-                3: read a 0=10 1=20, b 0=21 1=11
-                """);
-        rows.put("`G0-process`", orderedWrites("1"));
-        rows.put("`G0-realtime`", orderedWrites("4"));
-        rows.put("`G1c` of reads alone", """
+
+        rows.put("`G1c`", """
                 1: begin a 10 | poll
                 2: begin b 20 | poll
                 CHANGE
@@ -435,40 +426,8 @@ public final class ContractHistories {
                 2: commit b 20 @ 0 | poll a 0=10
                 3: read a 0=10, b 0=20
                 """);
-        rows.put("`G1c-process` of reads alone", orderedReads("2"));
-        rows.put("`G1c-realtime` of reads alone", orderedReads("4"));
-        rows.put("`G1c` with a write", """
-                1: begin a 10 | poll
-                2: begin a 20 | b 21
-                CHANGE
-                2: commit a 20 @ 1 | b 21 @ 0
-                1: commit a 10 @ 0 | poll b 0=21
-                3: read a 0=10 1=20, b 0=21
-                """);
-        rows.put("`G1c-process` with a write", orderedWritesAndReads("1"));
-        rows.put("`G1c-realtime` with a write", orderedWritesAndReads("4"));
-        rows.put("`G-single`", """
-                5: send a 9 @ 0
-                1: begin poll | poll
-                CHANGE
-                2: whole a 20 @ 1 | b 21 @ 0
-                1: commit poll a 0=9 | poll b 0=21
-                3: read a 0=9 1=20, b 0=21
-                """);
-        rows.put("`G-single-process`", oneMiss("1"));
-        rows.put("`G-single-realtime`", oneMiss("4"));
-        rows.put("`G2`", """
-                5: send a 9 @ 0
-                5: send b 8 @ 0
-                1: begin poll | a 12
-                2: begin poll | b 13
-                CHANGE
-                1: commit poll b 0=8 | a 12 @ 1
-                2: commit poll a 0=9 | b 13 @ 1
-                3: read a 0=9 1=12, b 0=8 1=13
-                """);
-        rows.put("`G2-process`", twoMisses("2"));
-        rows.put("`G2-realtime`", twoMisses("6"));
+        rows.put("`G1c-process`", orderedReads("2"));
+        rows.put("`G1c-realtime`", orderedReads("4"));
     }
 
     private static void replicas(Map<String, String> rows) {
@@ -531,17 +490,6 @@ public final class ContractHistories {
                 """);
     }
 
-    private static String orderedWrites(String second) {
-        return """
-                2: begin a 20 | b 21
-                1: whole a 10 @ 1
-                CHANGE
-                %s: whole b 11 @ 0
-                2: commit a 20 @ 0 | b 21 @ 1
-                3: read a 0=20 1=10, b 0=11 1=21
-                """.formatted(second);
-    }
-
     private static String orderedReads(String second) {
         return """
                 1: begin a 10 | poll
@@ -550,45 +498,6 @@ public final class ContractHistories {
                 %s: whole b 20 @ 0
                 1: commit a 10 @ 0 | poll b 0=20
                 3: read a 0=10, b 0=20
-                """.formatted(second);
-    }
-
-    /** The open transaction writes before the first of the two, and reads what the second wrote. */
-    private static String orderedWritesAndReads(String second) {
-        return """
-                2: begin a 20 | poll
-                1: whole a 10 @ 1
-                CHANGE
-                %s: whole b 11 @ 0
-                2: commit a 20 @ 0 | poll b 0=11
-                3: read a 0=20 1=10, b 0=11
-                """.formatted(second);
-    }
-
-    private static String oneMiss(String second) {
-        return """
-                5: send a 9 @ 0
-                2: begin a 20 | c 21
-                1: whole c 30 @ 1
-                CHANGE
-                %s: whole poll a 0=9
-                2: commit a 20 @ 1 | c 21 @ 0
-                3: read a 0=9 1=20, c 0=21 1=30
-                """.formatted(second);
-    }
-
-    private static String twoMisses(String second) {
-        return """
-                5: send a 9 @ 0
-                5: send b 8 @ 0
-                4: begin b 30 | c 31
-                1: begin poll
-                2: whole a 20 @ 1
-                CHANGE
-                %s: whole poll b 0=8
-                1: commit poll a 0=9, c 0=31
-                4: commit b 30 @ 1 | c 31 @ 0
-                3: read a 0=9 1=20, b 0=8 1=30, c 0=31
                 """.formatted(second);
     }
 

@@ -11,9 +11,8 @@ import java.util.Set;
 
 /**
  * Mutators for transaction and consumer group anomalies, each defined as a minimal {@link Scene}. The first line of a
- * definition has the anomaly kind, its class (cycles with a write or a missed write are notes), and the record that the
- * finding must report. Without a record, any record of the scene is accepted. With
- * {@code offset-only}, the finding reports no value. The other lines are the script.
+ * definition has the anomaly kind, its class, and the record that the finding must report. Without a record, any record
+ * of the scene is accepted. With {@code offset-only}, the finding reports no value. The other lines are the script.
  */
 final class SceneMutators {
     private static final String SCENES = """
@@ -100,28 +99,6 @@ final class SceneMutators {
             1 leads a
             1 leads a 2 3
 
-            G0 note
-            1 begin a0 b1
-            2 begin a1 b0
-            1 commit
-            2 commit
-
-            G0-process note
-            2 begin a0 b1
-            1 begin a1
-            1 commit
-            1 begin b0
-            1 commit
-            2 commit
-
-            G0-realtime note
-            2 begin a0 b1
-            1 begin a1
-            1 commit
-            3 begin b0
-            3 commit
-            2 commit
-
             G1c violation
             1 begin a0
             2 begin b0
@@ -142,63 +119,6 @@ final class SceneMutators {
             3 begin b0
             3 commit
             1 commit b0
-
-            G-single note
-            5 send a0
-            1 begin
-            2 begin a1 b0
-            2 commit
-            1 commit a0 b0
-
-            G-single-process note
-            5 send a0
-            2 begin a1 c0
-            1 begin c1
-            1 commit
-            1 begin
-            1 commit a0
-            2 commit
-
-            G-single-realtime note
-            5 send a0
-            2 begin a1 c0
-            1 begin c1
-            1 commit
-            4 begin
-            4 commit a0
-            2 commit
-
-            G2 note
-            5 send a0
-            5 send b0
-            1 begin a1
-            2 begin b1
-            1 commit b0
-            2 commit a0
-
-            G2-process note
-            5 send a0
-            5 send b0
-            4 begin b1 c0
-            1 begin
-            2 begin a1
-            2 commit
-            2 begin
-            2 commit b0
-            1 commit a0 c0
-            4 commit
-
-            G2-realtime note
-            5 send a0
-            5 send b0
-            4 begin b1 c0
-            1 begin
-            2 begin a1
-            2 commit
-            6 begin
-            6 commit b0
-            1 commit a0 c0
-            4 commit
             """;
 
     static final List<Mutator> ALL =

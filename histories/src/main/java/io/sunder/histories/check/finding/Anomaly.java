@@ -55,7 +55,7 @@ public record Anomaly(
     /**
      * The value of a record.
      *
-     * @param id its id in the history's index, if the anomaly concerns that record alone
+     * @param id its id in the history's index; empty for the input of an application
      */
     public record Value(RecordValue text, OptionalLong id) {}
 

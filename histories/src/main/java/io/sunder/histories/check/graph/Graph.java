@@ -1,255 +1,141 @@
 package io.sunder.histories.check.graph;
 
-import io.sunder.histories.check.graph.Graph.EdgeKind;
+import it.unimi.dsi.fastutil.ints.Int2ObjectMap;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.ints.IntArrayFIFOQueue;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
- * A directed graph in compressed sparse row form: nine bytes per edge and four per node. Nodes are numbered from 0.
- * Those from {@link #real()} on are waypoints, which let a few edges represent many: a path from a real node through
- * waypoints to a real node counts as one edge. Each edge has a kind, and a label with which the caller can look up its
- * cause.
+ * A directed graph with twelve bytes per edge and four per node. Nodes are numbered from 0. The real ones are followed
+ * by waypoints, which let a few edges represent many: a path through waypoints between two real nodes is one step.
  */
 public final class Graph {
-    /** The reason why the source operation precedes the target operation. */
-    public enum EdgeKind {
-        /** The source wrote the version before the target's version. */
-        WW(0),
-        /** The source wrote a version that the target read. */
-        WR(1),
-        /** The same process performed the source before the target. */
-        PROCESS(2),
-        /** The source finished before the target started. */
-        REALTIME(3),
-        /** The source read the version before the one that the target wrote. */
-        RW(4);
+    /** A step from a real node, with the label of its last edge. */
+    public record Step(int from, int to, int label) {}
 
-        private static final EdgeKind[] KINDS = values();
+    private static final int NONE = -1;
 
-        private final byte code;
-
-        EdgeKind(int code) {
-            this.code = (byte) code;
-        }
-
-        static EdgeKind of(byte code) {
-            return KINDS[code];
-        }
-
-        /** Returns the one-byte encoding of this kind. */
-        byte code() {
-            return code;
-        }
-
-        private int bit() {
-            return 1 << code;
-        }
-
-        /** Returns a set of kinds as a bit mask. */
-        public static int set(EdgeKind... kinds) {
-            int set = 0;
-            for (EdgeKind kind : kinds) {
-                set |= kind.bit();
-            }
-            return set;
-        }
-
-        /** Returns whether a bit mask contains this kind. */
-        public boolean in(int set) {
-            return (set & bit()) != 0;
-        }
-    }
-
-    /** Receives the edges of a graph. */
-    public interface Edges {
-        void add(int from, int to, EdgeKind kind, int label);
-    }
+    /** Number of edges to visit in one component before the shortest cycle found so far is accepted. */
+    private static final long BUDGET = 2_000_000;
 
     private final int real;
-    private final int[] ends;
-    private final int[] targets;
-    private final int[] labels;
-    private final byte[] kinds;
+    /** The edges of a node are a linked list, the latest first. */
+    private final int[] first;
 
-    private Graph(int real, int[] ends) {
+    private final IntArrayList next = new IntArrayList();
+    private final IntArrayList targets = new IntArrayList();
+    private final IntArrayList labels = new IntArrayList();
+    private long visitedEdges;
+
+    public Graph(int real, int waypoints) {
         this.real = real;
-        this.ends = ends;
-        int edges = ends[ends.length - 1];
-        targets = new int[edges];
-        labels = new int[edges];
-        kinds = new byte[edges];
+        this.first = new int[real + waypoints];
+        Arrays.fill(first, NONE);
+    }
+
+    /** Adds an edge between two different nodes, with a label by which the caller can look up its cause. */
+    public void add(int from, int to, int label) {
+        next.add(first[from]);
+        first[from] = targets.size();
+        targets.add(to);
+        labels.add(label);
     }
 
     /**
-     * Builds a graph without a temporary copy of its edges, by generating them twice: to count and to store them.
-     *
-     * @param real number of real nodes
-     * @param edges emits the same edges in the same order on each call
-     * @throws IllegalStateException if there are more than 2^31 edges
+     * Returns the strongly connected components with at least two nodes. Each is sorted, and they are ordered by their
+     * first node. This is Tarjan's algorithm ("Depth-first search and linear graph algorithms", 1972), with an explicit
+     * stack, because recursion would overflow on a path of a million nodes.
      */
-    public static Graph of(int real, int waypoints, Consumer<Edges> edges) {
-        int[] next = new int[real + waypoints + 1];
-        edges.accept((from, to, kind, label) -> next[from + 1]++);
-        long total = 0;
-        for (int node = 1; node < next.length; node++) {
-            total += next[node];
-            if (total > Integer.MAX_VALUE - 8) {
-                throw new IllegalStateException("more than 2^31 edges between " + real + " operations");
+    public List<int[]> components() {
+        List<int[]> found = new ArrayList<>();
+        int[] cursor = first.clone();
+        // A node's position among the open ones, from 1, or 0 before its visit.
+        int[] number = new int[first.length];
+        int[] lowest = new int[first.length];
+        IntArrayList path = new IntArrayList();
+        IntArrayList open = new IntArrayList();
+        for (int root = 0; root < real; root++) {
+            if (number[root] == 0) {
+                path.push(root);
             }
-            next[node] = (int) total;
-        }
-        Graph graph = new Graph(real, next.clone());
-        edges.accept((from, to, kind, label) -> {
-            int edge = next[from]++;
-            graph.targets[edge] = to;
-            graph.labels[edge] = label;
-            graph.kinds[edge] = kind.code();
-        });
-        return graph;
-    }
-
-    /** Returns the number of real nodes. */
-    public int real() {
-        return real;
-    }
-
-    /** Returns the number of nodes, including waypoints. */
-    public int nodes() {
-        return ends.length - 1;
-    }
-
-    int first(int node) {
-        return ends[node];
-    }
-
-    /** Returns the index after the node's last edge. */
-    int end(int node) {
-        return ends[node + 1];
-    }
-
-    int target(int edge) {
-        return targets[edge];
-    }
-
-    int label(int edge) {
-        return labels[edge];
-    }
-
-    EdgeKind kind(int edge) {
-        return EdgeKind.of(kinds[edge]);
-    }
-
-    boolean isOf(int edge, int kindSet) {
-        return ((kindSet >> kinds[edge]) & 1) != 0;
-    }
-
-    /**
-     * Finds strongly connected components with Tarjan's algorithm ("Depth-first search and linear graph algorithms",
-     * 1972). It uses an explicit stack, because recursion would overflow on a path of a million nodes.
-     */
-    public static final class Components {
-        private static final int UNSEEN = 0;
-        /** The number of a node whose component is complete. It is the maximum, so it never lowers a low-link value. */
-        private static final int CLOSED = Integer.MAX_VALUE;
-
-        private final Graph graph;
-        private final int kinds;
-        private final BitSet within;
-        private final int[] number;
-        private final int[] lowest;
-        private final int[] cursor;
-        private final IntArrayList path = new IntArrayList();
-        private final IntArrayList open = new IntArrayList();
-        private final List<int[]> found = new ArrayList<>();
-        private int counter;
-
-        private Components(Graph graph, int kinds, BitSet within) {
-            this.graph = graph;
-            this.kinds = kinds;
-            this.within = within;
-            this.number = new int[graph.nodes()];
-            this.lowest = new int[graph.nodes()];
-            this.cursor = new int[graph.nodes()];
-        }
-
-        /**
-         * Returns the components with at least two nodes. Each is sorted, and they are ordered by their first node.
-         *
-         * @param kinds the edge kinds to follow ({@link EdgeKind#set})
-         * @param within the nodes to consider
-         */
-        public static List<int[]> of(Graph graph, int kinds, BitSet within) {
-            Components components = new Components(graph, kinds, within);
-            for (int node = within.nextSetBit(0); node >= 0; node = within.nextSetBit(node + 1)) {
-                if (components.number[node] == UNSEEN) {
-                    components.search(node);
-                }
-            }
-            components.found.sort((a, b) -> Integer.compare(a[0], b[0]));
-            return components.found;
-        }
-
-        private void search(int root) {
-            enter(root);
             while (!path.isEmpty()) {
                 int node = path.topInt();
-                if (!step(node)) {
+                if (number[node] == 0) {
+                    open.push(node);
+                    number[node] = open.size();
+                    lowest[node] = open.size();
+                }
+                int edge = cursor[node];
+                if (edge == NONE) {
                     path.popInt();
-                    if (!path.isEmpty()) {
-                        int parent = path.topInt();
-                        lowest[parent] = Math.min(lowest[parent], lowest[node]);
-                    }
                     if (lowest[node] == number[node]) {
-                        close(node);
+                        close(open, number[node] - 1, lowest, found);
+                    }
+                } else if (number[targets.getInt(edge)] == 0) {
+                    path.push(targets.getInt(edge));
+                } else {
+                    lowest[node] = Math.min(lowest[node], lowest[targets.getInt(edge)]);
+                    cursor[node] = next.getInt(edge);
+                }
+            }
+        }
+        found.sort(Comparator.comparingInt(component -> component[0]));
+        return found;
+    }
+
+    /** Makes a component of the open nodes from a position on. They then lower the low-link value of no other node. */
+    private static void close(IntArrayList open, int from, int[] lowest, List<int[]> found) {
+        for (int i = from; i < open.size(); i++) {
+            lowest[open.getInt(i)] = Integer.MAX_VALUE;
+        }
+        if (open.size() - from > 1) {
+            found.add(open.subList(from, open.size()).intStream().sorted().toArray());
+        }
+        open.size(from);
+    }
+
+    /** Returns a short cycle in a component. It is a shortest one if the component has up to a few thousand edges. */
+    public List<Step> shortCycle(int[] component) {
+        visitedEdges = 0;
+        List<Step> best = shortestThrough(component[0], component);
+        for (int i = 1; i < component.length && component[i] < real && best.size() > 2 && visitedEdges < BUDGET; i++) {
+            List<Step> other = shortestThrough(component[i], component);
+            best = other.size() < best.size() ? other : best;
+        }
+        return best;
+    }
+
+    /** Searches breadth first. A waypoint adds nothing to the length, so it is visited before all real nodes. */
+    private List<Step> shortestThrough(int start, int[] component) {
+        Int2ObjectMap<Step> stepInto = new Int2ObjectOpenHashMap<>();
+        IntArrayFIFOQueue queue = new IntArrayFIFOQueue();
+        queue.enqueue(start);
+        while (!stepInto.containsKey(start)) {
+            int node = queue.dequeueInt();
+            int from = node < real ? node : stepInto.get(node).from;
+            for (int edge = first[node]; edge != NONE; edge = next.getInt(edge)) {
+                visitedEdges++;
+                int target = targets.getInt(edge);
+                if (!stepInto.containsKey(target) && Arrays.binarySearch(component, target) >= 0) {
+                    stepInto.put(target, new Step(from, target, labels.getInt(edge)));
+                    if (target < real) {
+                        queue.enqueue(target);
+                    } else {
+                        queue.enqueueFirst(target);
                     }
                 }
             }
         }
-
-        private void enter(int node) {
-            number[node] = ++counter;
-            lowest[node] = counter;
-            cursor[node] = graph.first(node);
-            path.push(node);
-            open.push(node);
+        List<Step> cycle = new ArrayList<>(List.of(stepInto.get(start)));
+        for (int node = cycle.get(0).from; node != start; node = stepInto.get(node).from) {
+            cycle.add(stepInto.get(node));
         }
-
-        /** Enters the next unvisited successor of a node, and returns whether there was one. */
-        private boolean step(int node) {
-            int end = graph.end(node);
-            while (cursor[node] < end) {
-                int edge = cursor[node]++;
-                int target = graph.target(edge);
-                if (!graph.isOf(edge, kinds) || !within.get(target)) {
-                    continue;
-                }
-                if (number[target] == UNSEEN) {
-                    enter(target);
-                    return true;
-                }
-                lowest[node] = Math.min(lowest[node], number[target]);
-            }
-            return false;
-        }
-
-        private void close(int root) {
-            int from = open.size();
-            int node;
-            do {
-                node = open.getInt(--from);
-                number[node] = CLOSED;
-            } while (node != root);
-            if (open.size() - from > 1) {
-                int[] component = new int[open.size() - from];
-                open.getElements(from, component, 0, component.length);
-                Arrays.sort(component);
-                found.add(component);
-            }
-            open.size(from);
-        }
+        Collections.reverse(cycle);
+        return cycle;
     }
 }

@@ -2,13 +2,9 @@ package io.sunder.histories.check.transaction;
 
 import io.sunder.histories.check.finding.ReportedRecords;
 import io.sunder.histories.check.graph.Graph;
-import io.sunder.histories.check.graph.Graph.EdgeKind;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
-import io.sunder.histories.check.index.RowsByOffset;
 import io.sunder.histories.check.index.Transactions;
-import io.sunder.histories.history.read.Event;
-import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrays;
@@ -17,25 +13,24 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Builds the dependency graph of transactions. The nodes are the operations of {@link Transactions} that took effect,
- * that is, that committed or were read. The versions of a partition are its records in offset order.
+ * The graph of what must have been committed before what. Its nodes are the operations of {@link Transactions} that
+ * took effect, that is, that committed or were read. Its edges are added in three stages.
  *
  * <ul>
- * <li>ww: from the writer of a version to the writer of the next version.
- * <li>wr: from the writer of a version to a transaction that read it.
- * <li>rw: from a transaction to the writer of the version after the last one that it read from a partition. A poll
- *     returns a prefix of the log and may lag arbitrarily, so there is no edge if that writer finished before the
- *     transaction started.
+ * <li>wr: from the writer of a record to a transaction that read it. The label is the number of that read. A read
+ *     before the commit request or before the send has another finding, and creates no edge.
  * <li>process: from a transaction to the next transaction of the same process.
  * <li>realtime: from an operation that had finished, or whose record had been read, to those that started later. To
  *     avoid an edge for each pair, the finish times form a chain of waypoints. Each operation has one edge into the
  *     chain and one from it.
  * </ul>
- *
- * <p>Edges that another finding explains are omitted: lost, duplicated, conflicting and misplaced records have no
- * version, and a read before the commit request or before the send creates no edge.
  */
 final class Dependencies {
+    /** The labels of the edges that are not reads. */
+    static final int PROCESS = -1;
+
+    static final int REALTIME = -2;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final HistoryIndex history;
@@ -45,8 +40,7 @@ final class Dependencies {
     private final long[] finishedAt;
     private final int[] byInvocation;
     private final int[] byFinish;
-    private final RowsByOffset[] versions;
-    private final int[] versionsBefore;
+    private final Graph graph;
 
     Dependencies(HistoryIndex history, List<ReportedRecords> reportedRecords) {
         this.reportedRecords = reportedRecords;
@@ -54,15 +48,12 @@ final class Dependencies {
         this.transactions = history.transactions();
         this.effective = new BitSet(transactions.size());
         this.finishedAt = new long[transactions.size()];
-        this.versions = new RowsByOffset[history.partitionCount()];
-        this.versionsBefore = new int[history.partitionCount() + 1];
+
         findEffects();
-        for (int partition = 0; partition < history.partitionCount(); partition++) {
-            versions[partition] = versions(partition);
-            versionsBefore[partition + 1] = versionsBefore[partition] + versions[partition].size();
-        }
+
         this.byInvocation = byInvocation();
         this.byFinish = byFinish();
+        this.graph = new Graph(transactions.size(), byFinish.length);
     }
 
     private void findEffects() {
@@ -97,31 +88,10 @@ final class Dependencies {
         }
     }
 
-    private RowsByOffset versions(int partition) {
-        Records records = history.partition(partition).records();
-        ReportedRecords known = reportedRecords.get(partition);
-        return new RowsByOffset(
-                records,
-                row -> records.operation(row) != Records.NONE
-                        && effective.get(records.operation(row))
-                        && records.offset(row) != Event.UNKNOWN_OFFSET
-                        && !known.missing(row)
-                        && !records.conflicting(row)
-                        && !records.duplicated(row)
-                        && !known.misplaced(row)
-                        && !records.readTooEarly(row));
-    }
-
     /** Returns the operations that took effect, in order of invocation. */
     private int[] byInvocation() {
         int[] operations = effective.stream().toArray();
-        for (int i = 1; i < operations.length; i++) {
-            if (transactions.invoked(operations[i - 1]) > transactions.invoked(operations[i])) {
-                IntArrays.mergeSort(
-                        operations, (a, b) -> Long.compare(transactions.invoked(a), transactions.invoked(b)));
-                break;
-            }
-        }
+        IntArrays.mergeSort(operations, (a, b) -> Long.compare(transactions.invoked(a), transactions.invoked(b)));
         return operations;
     }
 
@@ -134,101 +104,40 @@ final class Dependencies {
     }
 
     Graph graph() {
-        return Graph.of(transactions.size(), byFinish.length, this::edges);
+        return graph;
     }
 
-    private void edges(Graph.Edges edges) {
-        writeEdges(edges);
-        readEdges(edges);
-        processEdges(edges);
-        realtimeEdges(edges);
-    }
-
-    private void writeEdges(Graph.Edges edges) {
-        for (int partition = 0; partition < versions.length; partition++) {
-            Records records = history.partition(partition).records();
-            for (int i = 0; i + 1 < versions[partition].size(); i++) {
-                int first = records.operation(versions[partition].row(i));
-                int next = records.operation(versions[partition].row(i + 1));
-                if (first != next && finishedAt[next] > transactions.invoked(first)) {
-                    edges.add(first, next, EdgeKind.WW, versionsBefore[partition] + i);
-                }
-            }
-        }
-    }
-
-    private void readEdges(Graph.Edges edges) {
-        Int2IntOpenHashMap last = new Int2IntOpenHashMap();
-        last.defaultReturnValue(Records.NONE);
+    void addReads() {
         for (int read = 0; read < transactions.reads(); read++) {
-            addWriteReadEdge(read, edges);
             int partition = transactions.readPartition(read);
-            int before = last.get(partition);
-            if (before == Records.NONE || offset(read) > offset(before)) {
-                last.put(partition, read);
-            }
-            boolean end =
-                    read + 1 == transactions.reads() || transactions.reader(read + 1) != transactions.reader(read);
-            if (end) {
-                last.values().forEach(highest -> missed(highest, edges));
-                last.clear();
+            Records records = history.partition(partition).records();
+            int row = transactions.readRow(read);
+            int writer = records.operation(row);
+            boolean known =
+                    records.readTooEarly(row) || reportedRecords.get(partition).readEarly(row);
+            if (writer != transactions.reader(read) && effective.get(writer) && !known) {
+                graph.add(writer, transactions.reader(read), read);
             }
         }
     }
 
-    private long offset(int read) {
-        return history.partition(transactions.readPartition(read)).records().offset(transactions.readRow(read));
-    }
-
-    private void addWriteReadEdge(int read, Graph.Edges edges) {
-        Records records = history.partition(transactions.readPartition(read)).records();
-        int row = transactions.readRow(read);
-        int reader = transactions.reader(read);
-        int writer = records.operation(row);
-        boolean known = records.readTooEarly(row)
-                || reportedRecords.get(transactions.readPartition(read)).readEarly(row);
-        if (writer != reader && effective.get(writer) && !known) {
-            edges.add(writer, reader, EdgeKind.WR, read);
-        }
-    }
-
-    private void missed(int read, Graph.Edges edges) {
-        Records records = history.partition(transactions.readPartition(read)).records();
-        int reader = transactions.reader(read);
-        int next = versionAfter(read);
-        if (next == Records.NONE) {
-            return;
-        }
-        int writer = records.operation(next);
-        if (writer != reader && finishedAt[writer] > transactions.invoked(reader)) {
-            edges.add(reader, writer, EdgeKind.RW, read);
-        }
-    }
-
-    /** Returns the row of the version that follows the one read, in the same partition. */
-    private int versionAfter(int read) {
-        RowsByOffset rows = versions[transactions.readPartition(read)];
-        int next = rows.firstAtOrBeyond(offset(read) + 1);
-        return next == rows.size() ? Records.NONE : rows.row(next);
-    }
-
-    private void processEdges(Graph.Edges edges) {
+    void addProcessOrder() {
         Long2IntOpenHashMap last = new Long2IntOpenHashMap();
         last.defaultReturnValue(Records.NONE);
         for (int operation : byInvocation) {
             int before = last.put(transactions.process(operation), operation);
             if (before != Records.NONE) {
-                edges.add(before, operation, EdgeKind.PROCESS, 0);
+                graph.add(before, operation, PROCESS);
             }
         }
     }
 
-    private void realtimeEdges(Graph.Edges edges) {
+    void addRealTimeOrder() {
         int waypoints = transactions.size();
         for (int i = 0; i < byFinish.length; i++) {
-            edges.add(byFinish[i], waypoints + i, EdgeKind.REALTIME, 0);
+            graph.add(byFinish[i], waypoints + i, REALTIME);
             if (i + 1 < byFinish.length) {
-                edges.add(waypoints + i, waypoints + i + 1, EdgeKind.REALTIME, 0);
+                graph.add(waypoints + i, waypoints + i + 1, REALTIME);
             }
         }
         int passed = 0;
@@ -237,39 +146,9 @@ final class Dependencies {
                 passed++;
             }
             if (passed > 0) {
-                edges.add(waypoints + passed - 1, operation, EdgeKind.REALTIME, 0);
+                graph.add(waypoints + passed - 1, operation, REALTIME);
             }
         }
-    }
-
-    /** Identifies a record by its partition and row. */
-    record RecordRef(int partition, int row) {}
-
-    /** Returns the version written by the source of a ww edge. */
-    RecordRef version(int writeLabel) {
-        int partition = Arrays.binarySearch(versionsBefore, writeLabel);
-        partition = partition < 0 ? -partition - 2 : partition;
-        while (versionsBefore[partition + 1] == writeLabel) {
-            partition++; // a partition without versions has the same start as the next one
-        }
-        return new RecordRef(partition, versions[partition].row(writeLabel - versionsBefore[partition]));
-    }
-
-    /** Returns the version written by the target of a ww edge. */
-    RecordRef nextVersion(int writeLabel) {
-        RecordRef first = version(writeLabel);
-        return new RecordRef(
-                first.partition, versions[first.partition].row(writeLabel + 1 - versionsBefore[first.partition]));
-    }
-
-    /** Returns the record that was read on a wr or rw edge. */
-    RecordRef read(int readLabel) {
-        return new RecordRef(transactions.readPartition(readLabel), transactions.readRow(readLabel));
-    }
-
-    /** Returns the version that the read of an rw edge missed. */
-    RecordRef missed(int readLabel) {
-        return new RecordRef(transactions.readPartition(readLabel), versionAfter(readLabel));
     }
 
     /** Returns the index of the first event at which the operation had finished or one of its records had been read. */
