@@ -32,6 +32,10 @@
       <groupId>us.bpsm</groupId>
       <artifactId>edn-java</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

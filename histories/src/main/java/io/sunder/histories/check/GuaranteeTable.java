@@ -41,6 +41,7 @@ final class GuaranteeTable {
     private final List<Findings> listed;
     private final List<Findings> breaches;
     private final List<UnknownReason> unknown;
+    private final List<String> waived = new ArrayList<>();
 
     GuaranteeTable(CheckResult result, Requirements requirements) {
         this.result = result;
@@ -48,7 +49,14 @@ final class GuaranteeTable {
         this.breaches = Findings.mergeRoles(result.findings().stream()
                 .filter(found -> found.role() != Role.NORMAL)
                 .toList());
-        this.unknown = new ArrayList<>(result.unknown());
+        this.unknown = new ArrayList<>();
+        for (UnknownReason reason : result.unknown()) {
+            if (reason.kind() == Kind.EVIDENCE_MISSING && requirements.allowsMissingEvidence()) {
+                waived.add(reason.message());
+            } else {
+                unknown.add(reason.kind() == Kind.EVIDENCE_MISSING ? namingWaiver(reason) : reason);
+            }
+        }
         listed.stream()
                 .filter(found -> found.anomalyClass() == AnomalyClass.UNDECIDED)
                 .forEach(found -> unknown.add(undecided(found)));
@@ -57,6 +65,11 @@ final class GuaranteeTable {
         if (durability.status() == Status.UNDECIDED && !accountsForUndecidedRecords()) {
             unknown.add(new UnknownReason(Kind.UNREAD_RECORDS, durability.summary()));
         }
+    }
+
+    private static UnknownReason namingWaiver(UnknownReason reason) {
+        return new UnknownReason(
+                reason.kind(), reason.message() + " (--" + Requirements.WAIVER + " waives this)", reason.guarantees());
     }
 
     /**
@@ -131,13 +144,14 @@ final class GuaranteeTable {
         List<GuaranteeResult> results =
                 Arrays.stream(Guarantee.values()).map(this::of).toList();
         return GuaranteeText.answer(
-                outcome(),
-                results,
-                result.records(),
-                breaches,
-                result.application(),
-                Stream.concat(verifiedUntil().stream(), new TestedDumps(result).headline().stream())
-                        .toList());
+                        outcome(),
+                        results,
+                        result.records(),
+                        breaches,
+                        result.application(),
+                        Stream.concat(verifiedUntil().stream(), new TestedDumps(result).headline().stream())
+                                .toList())
+                .waiving(waived);
     }
 
     /** Returns the clause for the first line if records may have been lost after their last read. */

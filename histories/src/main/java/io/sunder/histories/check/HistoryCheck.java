@@ -189,8 +189,7 @@ public final class HistoryCheck {
     }
 
     private static List<String> warnings(HistoryIndex history) {
-        List<String> warnings = new ArrayList<>(history.summary().warnings());
-        warnings.addAll(history.faults().notes().warnings());
+        List<String> warnings = new ArrayList<>(history.faults().notes().warnings());
         history.header().flatMap(HistoryHeader::provenance).ifPresent(tested -> warnings.addAll(tested.warnings()));
         for (HarnessPause pause : history.faults().notes().harnessPauses()) {
             warnings.add("nothing was recorded from " + EventTimes.seconds(pause.from()) + " to "

@@ -26,13 +26,19 @@ public final class TraceBinding {
     }
 
     /**
-     * Returns the trace, which reads as absent if it is damaged or belongs to another run. It is verified on first use.
+     * Returns the trace, which reads as absent if it is damaged or belongs to another run. That the history declares it and the file is absent is a problem too. It is verified on first use.
      */
     public static TraceFile bind(TraceFile trace, HistoryIndex history) {
         return trace.verifiedBy(new TraceBinding(trace, history)::problem);
     }
 
     private Optional<String> problem() {
+        if (trace.path().isEmpty() && history.expectations().complete()) {
+            return history.faults()
+                    .notes()
+                    .traceChecksum()
+                    .map(checksum -> "is not next to the history, which records its checksum");
+        }
         try {
             return trace.fingerprint().flatMap(this::problem);
         } catch (HistoryException e) {

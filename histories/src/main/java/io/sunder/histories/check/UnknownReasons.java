@@ -7,7 +7,6 @@ import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
-import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
@@ -39,13 +38,8 @@ final class UnknownReasons {
     }
 
     static void check(RunEvidence run, Report report) {
+        run.history().missingEvidence().forEach(report::add);
         of(run.history(), run.partitions()).forEach(report::add);
-        for (String problem : run.history().cluster().missingBounds()) {
-            report.lostEvidence(List.of(Guarantee.REPLICATION), "the states of the replicas", problem);
-        }
-        for (String problem : run.history().faults().notes().lostEvidence()) {
-            report.lostEvidence(List.of(Guarantee.REPLICATION), "the states of the replicas", problem);
-        }
     }
 
     private static List<UnknownReason> of(HistoryIndex history, CheckResult checked) {
@@ -55,9 +49,6 @@ final class UnknownReasons {
             history.faults().notes().neverReady().forEach(problem -> unknown.add(Kind.CLUSTER_NOT_READY, problem));
             return unknown.reasons;
         }
-        history.summary()
-                .truncation()
-                .ifPresent(reason -> unknown.add(Kind.HISTORY_TRUNCATED, "the history is truncated: " + reason));
         history.faults().notes().clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
         history.faults()
                 .notes()
@@ -104,14 +95,6 @@ final class UnknownReasons {
         boolean expectsSends =
                 history.header().map(header -> header.expectations().sends()).orElse(true);
         boolean tooFew = expectsSends && history.acknowledged() < minAcknowledged;
-        List<String> unknown = history.tally().unknownOperations();
-        if ((tooFew || history.okPolls() == 0) && !unknown.isEmpty()) {
-            add(
-                    Kind.UNSUPPORTED_OPERATIONS,
-                    "operations with an unsupported f were not checked: "
-                            + String.join(", ", unknown.subList(0, Math.min(MAX_LISTED, unknown.size())))
-                            + "; writes must be named send, and reads poll");
-        }
         if (tooFew) {
             add(
                     Kind.TOO_FEW_ACKNOWLEDGED,

@@ -8,6 +8,7 @@ import io.sunder.histories.convert.merge.RowWriter;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.EventParser;
 import io.sunder.histories.history.read.HistoryReader;
@@ -167,15 +168,14 @@ final class CsvImport extends ImportFormat {
         /** Writes a history of records only. Its events are renumbered, because the others are missing on purpose. */
         private ImportResult writeRecords(HistorySource source, ObjectNode contractOverrides, RowWriter out) {
             ImportNotes notes = new ImportNotes();
-            notes.note("the file has no column details, so it lacks the contract, assignments, end offsets and faults");
+            notes.missing(MissingEvidence.of(
+                    "the contract, assignments, end offsets and faults", "the file has no column details"));
             boolean assignedOnce =
                     contractOverrides.path("assignment").asString("").equals("assign");
             Set<Long> reassigned = assignedOnce ? Set.of() : pollsAfterPossibleAssignment();
             if (!reassigned.isEmpty()) {
-                notes.warn(
-                        ImportNotes.Warning.ASSIGNMENTS_UNKNOWN,
-                        "a consumer changed its position where the file omits events, which is assumed to be an"
-                                + " assignment; if there was none, import with --contract assignment=assign");
+                notes.note("a consumer changed its position where the file omits events, which is assumed to be an"
+                        + " assignment; if there was none, import with --contract assignment=assign");
             }
             ObjectNode written = ImportedEvents.header("csv", List.of(source), contractOverrides);
             if (operations.values().stream()

@@ -7,6 +7,7 @@ import io.sunder.histories.convert.merge.DumpedReplica.Epoch;
 import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.event.LogBatch;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.TransactionEntry;
 import io.sunder.histories.history.read.ValueIds;
 import java.nio.charset.StandardCharsets;
@@ -279,7 +280,8 @@ final class DumpedSegment {
             endOffset =
                     Math.max(keptFromOffset, printedInBatch == 0 ? batch.get().firstOffset() : printedEndOffset);
             batch = Optional.empty();
-            sink.note(partition + ": a dump ends within a batch, at offset " + endOffset);
+            sink.missing(MissingEvidence.of(
+                    "the end of " + partition, "a dump ends within a batch, at offset " + endOffset));
         }
         endBatch();
         alarms.forEach(sink::alarm);

@@ -15,6 +15,7 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.time.Instant;
@@ -99,7 +100,7 @@ final class MergedLogs {
 
     /** Writes the history. {@code contractOverrides} takes precedence over contract fields derived from the logs. */
     static ImportResult run(List<Log> logs, ObjectNode contractOverrides, RowWriter out) throws IOException {
-        Contract contract = ContractJson.read(contractOverrides, Contract.strictest());
+        Contract contract = ContractJson.ofAllTopics(contractOverrides);
         Map<String, Boolean> compacted = new HashMap<>();
         COMPACTED_TOPICS.forEach(topic -> compacted.put(topic, true));
         contractOverrides
@@ -189,10 +190,10 @@ final class MergedLogs {
                         + " line(s) are not about records and were skipped");
             }
             open.compressionProblem()
-                    .ifPresent(problem -> index.note(log.source().name() + ": " + problem));
-            if (open.isTruncated()) {
-                index.note(log.source().name() + ": the last line is truncated and was ignored");
-            }
+                    .or(() -> Optional.of("the last line is truncated and was ignored")
+                            .filter(why -> open.isTruncated()))
+                    .ifPresent(why -> index.missing(
+                            MissingEvidence.of("the end of " + log.source().name(), why)));
         }
     }
 

@@ -60,6 +60,9 @@ public final class ContractJson {
                     Map.entry("min.compaction.lag.ms", MIN_COMPACTION_LAG_MS),
                     Map.entry("producer.id.expiration.ms", PRODUCER_ID_EXPIRATION_MS))));
 
+    /** A value of each field. */
+    private static final ObjectNode ALL_FIELDS = allFields();
+
     private ContractJson() {}
 
     /** Returns Kafka's name of the setting that a field stands for, and any other name unchanged. */
@@ -141,14 +144,12 @@ public final class ContractJson {
     /**
      * Reads a contract from JSON. Missing fields take default values, so an override can list only what it changes.
      *
-     * @param node a JSON object; unknown fields are ignored
+     * @param written a JSON object, whose fields may have the {@link #KAFKA_NAMES} of their settings
      * @param defaults supplies the values of missing fields
-     * @throws IllegalArgumentException if a field is invalid; the message names the field and its valid values
+     * @throws IllegalArgumentException if a field is unknown or invalid; the message names it and what is valid
      */
-    public static Contract read(JsonNode node, Contract defaults) {
-        if (!node.isObject()) {
-            throw new IllegalArgumentException("a contract must be a JSON object, found " + node);
-        }
+    public static Contract read(JsonNode written, Contract defaults) {
+        JsonNode node = normalized(written);
         RecordRetention impliedRetention = hasRetentionSetting(node) ? RecordRetention.LIMITED : defaults.retention();
         return new Contract(
                 choice(node, "acks", Acks.values(), Acks::json, defaults.acks()),
@@ -172,6 +173,28 @@ public final class ContractJson {
                 Stream.of(ClientTrait.values())
                         .filter(trait -> flag(node, trait.json(), defaults.has(trait)))
                         .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Returns the fields under their own names. Values may be written as Kafka prints them, such as {@code "2"}.
+     *
+     * @throws IllegalArgumentException if a field is unknown, or is given under both of its names
+     */
+    static ObjectNode normalized(JsonNode written) {
+        if (!written.isObject()) {
+            throw new IllegalArgumentException("a contract must be a JSON object, found " + written);
+        }
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        written.forEachEntry((name, value) -> {
+            String field = KAFKA_NAMES.getOrDefault(name, name);
+            JsonNode example = requireField(field);
+            boolean fromKafka = !field.equals(name) || field.equals("acks");
+            if (node.replace(field, fromKafka && value.isValueNode() ? parse(field, value.asString(), example) : value)
+                    != null) {
+                throw new IllegalArgumentException("contract field " + field + " is given twice, once by Kafka's name");
+            }
+        });
+        return node;
     }
 
     private static Lifetimes lifetimes(JsonNode node, Lifetimes defaults) {
@@ -252,18 +275,22 @@ public final class ContractJson {
             int colon = name.indexOf(':');
             ObjectNode owner =
                     colon < 1 ? node : node.withObjectProperty(TOPICS).withObjectProperty(name.substring(0, colon));
-            String field = colon < 1 ? name : name.substring(colon + 1);
-            parseField(
-                    KAFKA_NAMES.getOrDefault(field, field),
-                    field.equals("acks") && value.equals("-1") ? "all" : value,
-                    owner);
+            String written = colon < 1 ? name : name.substring(colon + 1);
+            String field = KAFKA_NAMES.getOrDefault(written, written);
+            owner.set(field, parse(field, value, requireField(field)));
+            read(owner.deepCopy().retain(field), Contract.strictest());
         });
         return node;
     }
 
+    /** Returns the contract of all topics from the result of {@link #parseFields}. */
+    public static Contract ofAllTopics(ObjectNode fields) {
+        return read(fields.deepCopy().without(TOPICS), Contract.strictest());
+    }
+
     /** Returns the names of all fields of a contract. */
     public static List<String> fieldNames() {
-        return List.copyOf(allFields().propertyNames());
+        return List.copyOf(ALL_FIELDS.propertyNames());
     }
 
     private static ObjectNode allFields() {
@@ -282,26 +309,24 @@ public final class ContractJson {
      *
      * @throws IllegalArgumentException if a contract has no such field
      */
-    static JsonNode requireField(String field) {
-        ObjectNode known = allFields();
-        if (!known.has(field)) {
+    private static JsonNode requireField(String field) {
+        if (!ALL_FIELDS.has(field)) {
+            List<String> names = Stream.concat(fieldNames().stream(), KAFKA_NAMES.keySet().stream())
+                    .toList();
             throw new IllegalArgumentException(
-                    "a contract has no field '" + field + "'; it has " + String.join(", ", known.propertyNames())
-                            + "; Kafka's names are " + String.join(", ", KAFKA_NAMES.keySet()));
+                    "a contract has no field '" + field + "'; " + Suggestion.orAll(field, names));
         }
-        return known.get(field);
+        return ALL_FIELDS.get(field);
     }
 
-    private static void parseField(String field, String value, ObjectNode node) {
-        JsonNode example = requireField(field);
+    /** Converts a text to the type of an example. An invalid one stays a text, which {@link #read} rejects. */
+    private static JsonNode parse(String field, String value, JsonNode example) {
         if (example.isBoolean() && (value.equals("true") || value.equals("false"))) {
-            node.put(field, value.equals("true"));
-        } else if (example.isNumber() && value.matches("-?\\d{1,18}")) {
-            node.put(field, Long.parseLong(value));
-        } else {
-            node.put(field, value);
+            return JsonNodeFactory.instance.booleanNode(value.equals("true"));
+        } else if (example.isNumber() && value.matches("-?\\d{1,18}|" + Long.MAX_VALUE)) {
+            return JsonNodeFactory.instance.numberNode(Long.parseLong(value));
         }
-        read(node, Contract.strictest());
+        return JsonNodeFactory.instance.stringNode(field.equals("acks") && value.equals("-1") ? "all" : value);
     }
 
     public static String jsonName(Enum<?> constant) {

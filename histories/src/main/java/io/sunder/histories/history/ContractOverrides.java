@@ -23,14 +23,14 @@ public final class ContractOverrides {
     }
 
     /**
-     * Reads overrides from a JSON object. Unknown fields have no effect.
+     * Reads overrides from a JSON object. Its fields may have the names of Kafka's settings.
      *
-     * @throws IllegalArgumentException if a field is invalid; the message names the field and its valid values
+     * @throws IllegalArgumentException if a field is unknown or invalid; the message names it and what is valid
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static ContractOverrides ofJson(JsonNode node) {
         ContractJson.read(node, Contract.strictest());
-        return new ContractOverrides((ObjectNode) node.deepCopy());
+        return new ContractOverrides(ContractJson.normalized(node));
     }
 
     /** Returns overrides that replace every field. */

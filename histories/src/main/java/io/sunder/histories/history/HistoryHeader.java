@@ -44,6 +44,21 @@ public record HistoryHeader(
     /** The value of the header's {@code format} field. */
     public static final String FORMAT = "sunder-history/1";
 
+    private static final List<String> EXPECTATIONS = List.of(
+            "min-acknowledged",
+            "unavailable-limit-ms",
+            "final-read",
+            "sends",
+            "end",
+            "max-stall-ms",
+            "max-unavailable-ms",
+            "max-send-ms",
+            "load",
+            RequirementsJson.OLDER_WAIVER);
+
+    /** The fields that decide what is checked. A header may have any others, unless they look like one of these. */
+    private static final List<String> DECIDING_FIELDS = List.of("contract", "assume", "require", "expect", "topics");
+
     public HistoryHeader {
         topics = List.copyOf(topics);
     }
@@ -178,8 +193,8 @@ public record HistoryHeader(
         if (!expectations.sends()) {
             expect.put("sends", false);
         }
-        if (expectations.allowLostEvidence()) {
-            expect.put("allow-lost-evidence", true);
+        if (expectations.end()) {
+            expect.put("end", true);
         }
         application.ifPresent(declared -> node.set("application", declared.toJson()));
         provenance.ifPresent(tested -> ProvenanceJson.put(node, tested));
@@ -198,6 +213,7 @@ public record HistoryHeader(
         if (format == null || !format.isString() || !format.asString().equals(FORMAT)) {
             throw new IllegalArgumentException("the header's format must be \"" + FORMAT + "\", found " + format);
         }
+        StrictJson.rejectMisspelt(node, "the header", DECIDING_FIELDS);
         Contract contract = contract(node);
         Requirements requirements = RequirementsJson.read(node);
         return new HistoryHeader(
@@ -233,6 +249,7 @@ public record HistoryHeader(
     }
 
     private static HeaderTopic topic(JsonNode node) {
+        StrictJson.requireKnown(node, "a topic", List.of("name", "partitions", "replication-factor", "contract"));
         return new HeaderTopic(
                 StrictJson.read(node.path("name"), "the name of a topic", String.class),
                 StrictJson.field(node, "partitions", Integer.class).orElse(1),
@@ -242,6 +259,7 @@ public record HistoryHeader(
 
     private static Expectations expectations(JsonNode node) {
         JsonNode expect = StrictJson.object(node, "expect");
+        StrictJson.requireKnown(expect, "expect", EXPECTATIONS);
         return new Expectations(
                 StrictJson.field(expect, "min-acknowledged", Long.class).orElse(1L),
                 limit(expect, "unavailable-limit-ms"),
@@ -250,7 +268,7 @@ public record HistoryHeader(
                 StrictJson.field(node, "slice", ObjectNode.class).isEmpty(),
                 new ProgressLimits(
                         limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms"), sendLimits(expect)),
-                StrictJson.field(expect, "allow-lost-evidence", Boolean.class).orElse(false),
+                StrictJson.field(expect, "end", Boolean.class).orElse(false),
                 StrictJson.field(expect, "load", Load.class));
     }
 
@@ -322,7 +340,7 @@ public record HistoryHeader(
      * @param sends whether sends are recorded; if not, a value without a send is not a phantom
      * @param complete whether all operations are present; a slice omits most, and any of them could explain an anomaly
      * @param progress the limits on stalls and unavailability
-     * @param allowLostEvidence whether the verdict can be valid although a check lost its evidence during the run
+     * @param end whether the history has the event {@code end-of-history}, unless it was cut
      * @param load the load with which the offered one is compared
      */
     public record Expectations(
@@ -332,7 +350,7 @@ public record HistoryHeader(
             boolean sends,
             boolean complete,
             ProgressLimits progress,
-            boolean allowLostEvidence,
+            boolean end,
             Optional<Load> load) {
         public Expectations {
             if (minAcknowledged < 1) {
@@ -360,27 +378,19 @@ public record HistoryHeader(
 
         /** Returns a copy with other limits on stalls and unavailability. */
         public Expectations with(ProgressLimits limits) {
-            return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, allowLostEvidence, load);
+            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, end, load);
         }
 
-        /** Returns a copy that does or does not allow a check to lose its evidence. */
-        public Expectations allowingLostEvidence(boolean allowed) {
+        /** Returns a copy that declares the event {@code end-of-history}. */
+        public Expectations withEnd() {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, allowed, load);
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, true, load);
         }
 
         /** Returns a copy with the load that was requested. */
         public Expectations requesting(Optional<Load> requested) {
             return new Expectations(
-                    minAcknowledged,
-                    unavailableLimitMs,
-                    finalRead,
-                    sends,
-                    complete,
-                    progress,
-                    allowLostEvidence,
-                    requested);
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, end, requested);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

@@ -28,7 +28,7 @@ public enum OperationKind {
     /** A producer waits for the completion of all its earlier sends. */
     FLUSH,
     CRASH,
-    /** Any other operation. It is counted but not checked. */
+    /** Any other operation. It is counted but not checked, so it is missing evidence. */
     OTHER;
 
     private final String json = name().toLowerCase(Locale.ROOT).replace('_', '-');

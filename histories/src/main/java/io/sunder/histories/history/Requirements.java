@@ -18,11 +18,14 @@ import java.util.stream.Stream;
  *
  * <p>By default, no acknowledged or read record may be lost, and no consumer may go back. A written guarantee demands
  * more: all of it must hold, and all of it must have been checked. The word {@value #CONTRACT_ONLY} removes the
- * default.
+ * default. Missing evidence makes a verdict unknown, unless the requirements waive it.
  */
 public final class Requirements {
     /** The word that removes the default, so that only the contract and the written guarantees count. */
     public static final String CONTRACT_ONLY = "contract";
+
+    /** The name of the option, and of the key of a scenario or a header, that waives missing evidence. */
+    public static final String WAIVER = "allow-missing-evidence";
 
     /** The requirements of a user who has written none. */
     public static final Requirements DEFAULT = new Requirements(true, Set.of(), ContractOverrides.NONE);
@@ -33,8 +36,18 @@ public final class Requirements {
     private final boolean withDefault;
     private final Set<Guarantee> guarantees;
     private final ContractOverrides settings;
+    private final boolean allowsMissingEvidence;
 
     private Requirements(boolean withDefault, Collection<Guarantee> guarantees, ContractOverrides settings) {
+        this(withDefault, guarantees, settings, false);
+    }
+
+    private Requirements(
+            boolean withDefault,
+            Collection<Guarantee> guarantees,
+            ContractOverrides settings,
+            boolean allowsMissingEvidence) {
+        this.allowsMissingEvidence = allowsMissingEvidence;
         this.withDefault = withDefault;
         this.guarantees = Collections.unmodifiableSet(new TreeSet<>(guarantees));
         this.settings = settings;
@@ -106,6 +119,16 @@ public final class Requirements {
         return withDefault;
     }
 
+    /** Returns whether a verdict can be valid although evidence is missing. A written guarantee still needs it. */
+    public boolean allowsMissingEvidence() {
+        return allowsMissingEvidence;
+    }
+
+    /** Returns a copy that does or does not waive missing evidence. */
+    public Requirements allowingMissingEvidence(boolean allowed) {
+        return new Requirements(withDefault, guarantees, settings, allowed);
+    }
+
     /** Returns the guarantees that the user has written. */
     public Set<Guarantee> guarantees() {
         return guarantees;
@@ -158,14 +181,15 @@ public final class Requirements {
     }
 
     /**
-     * Returns the guarantees of both, with the default unless either removes it. If both assume a setting, the other
+     * Returns the guarantees of both, with the default unless either removes it, and with the waiver of either. If both assume a setting, the other
      * one's value applies.
      */
     public Requirements and(Requirements other) {
         return new Requirements(
                 withDefault && other.withDefault,
                 Stream.concat(guarantees.stream(), other.guarantees.stream()).toList(),
-                ContractOverrides.ofJson(settings.toJson().setAll(other.settings.toJson())));
+                ContractOverrides.ofJson(settings.toJson().setAll(other.settings.toJson())),
+                allowsMissingEvidence || other.allowsMissingEvidence);
     }
 
     ContractOverrides settings() {
@@ -176,13 +200,14 @@ public final class Requirements {
     public boolean equals(Object other) {
         return other instanceof Requirements that
                 && withDefault == that.withDefault
+                && allowsMissingEvidence == that.allowsMissingEvidence
                 && guarantees.equals(that.guarantees)
                 && settings.equals(that.settings);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(withDefault, guarantees, settings);
+        return Objects.hash(withDefault, guarantees, settings, allowsMissingEvidence);
     }
 
     /** Returns the {@link #words}, separated by commas. */

@@ -8,12 +8,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Converts {@link Requirements} to and from the fields that headers and verdicts share. */
 public final class RequirementsJson {
+    /** The field of {@code expect} in which older headers have the waiver. */
+    static final String OLDER_WAIVER = "allow-lost-evidence";
+
     private RequirementsJson() {}
 
-    /** Sets {@code "require":["contract","order"]} and {@code "assume":{"acks":"all"}} in an object, unless empty. */
+    /** Sets {@code "require":["contract","order"]}, {@code "assume":{"acks":"all"}} and the waiver, unless empty. */
     public static void write(Requirements requirements, ObjectNode parent) {
         if (!requirements.written().isEmpty()) {
             requirements.written().forEach(parent.putArray("require")::add);
+        }
+        if (requirements.allowsMissingEvidence()) {
+            parent.put(Requirements.WAIVER, true);
         }
         if (!requirements.settings().isEmpty()) {
             parent.set("assume", requirements.settings().toJson());
@@ -33,7 +39,11 @@ public final class RequirementsJson {
         words.addAll(StrictJson.list(claim, "guarantees", String.class));
         ObjectNode fields = claim.without("guarantees");
         StrictJson.field(header, "assume", ObjectNode.class).ifPresent(fields::setAll);
-        fields.propertyNames().forEach(ContractJson::requireField);
-        return Requirements.parse(words).and(Requirements.assuming(ContractOverrides.ofJson(fields)));
+        boolean waived = StrictJson.field(header, Requirements.WAIVER, Boolean.class)
+                .or(() -> StrictJson.field(header.path("expect"), OLDER_WAIVER, Boolean.class))
+                .orElse(false);
+        return Requirements.parse(words)
+                .and(Requirements.assuming(ContractOverrides.ofJson(fields)))
+                .allowingMissingEvidence(waived);
     }
 }

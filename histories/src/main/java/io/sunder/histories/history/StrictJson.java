@@ -123,6 +123,25 @@ public final class StrictJson {
         return json.isIntegralNumber() ? json.asString() : read(json, name, String.class);
     }
 
+    /** Throws {@link MalformedEventException} if an object, which messages call {@code name}, has another field. */
+    static void requireKnown(JsonNode object, String name, List<String> known) {
+        for (String field : object.propertyNames()) {
+            if (!known.contains(field)) {
+                throw new MalformedEventException(
+                        name + " has no field '" + field + "'; " + Suggestion.orAll(field, known));
+            }
+        }
+    }
+
+    /** Like {@link #requireKnown}, but accepts a field whose name is not similar to a known one. */
+    static void rejectMisspelt(JsonNode object, String name, List<String> known) {
+        ObjectNode similar = MAPPER.createObjectNode();
+        object.propertyNames().stream()
+                .filter(field -> Suggestion.nearest(field, known).isPresent())
+                .forEach(similar::putNull);
+        requireKnown(similar, name, known);
+    }
+
     /** Returns the error for a value that is not what was expected. */
     public static MalformedEventException invalid(String path, String expected, JsonNode found) {
         String text = found.isMissingNode() ? "nothing" : found.toString();

@@ -13,6 +13,7 @@ import java.util.List;
  * @param allowedBy the settings and faults that permit the loss or the duplicates in the headline, such as
  *     {@code acks=1}
  * @param results one for each guarantee, in their order; none if there is no verdict
+ * @param waived the missing evidence that the requirements have waived, one line for each part
  * @param settings the effective settings with which the records were written
  */
 public record Guarantees(
@@ -20,22 +21,34 @@ public record Guarantees(
         List<String> allowedBy,
         RecordCounts records,
         List<GuaranteeResult> results,
+        List<String> waived,
         DurabilitySettings settings) {
+    /** The clause with which a first line says that it rests on a waiver. */
+    public static final String WAIVED = "missing evidence was waived";
+
     /** The answer of a run that has no verdict. */
     public static final Guarantees NONE = new Guarantees("", List.of(), RecordCounts.NONE, List.of());
 
     public Guarantees {
         allowedBy = List.copyOf(allowedBy);
         results = List.copyOf(results);
+        waived = List.copyOf(waived);
     }
 
     Guarantees(String headline, List<String> allowedBy, RecordCounts records, List<GuaranteeResult> results) {
-        this(headline, allowedBy, records, results, DurabilitySettings.NONE);
+        this(headline, allowedBy, records, results, List.of(), DurabilitySettings.NONE);
     }
 
     /** Returns a copy with other effective settings. */
     public Guarantees with(DurabilitySettings effective) {
-        return new Guarantees(headline, allowedBy, records, results, effective);
+        return new Guarantees(headline, allowedBy, records, results, waived, effective);
+    }
+
+    /** Returns a copy with missing evidence that was waived. If there is any, the headline says so. */
+    public Guarantees waiving(List<String> missing) {
+        return missing.isEmpty()
+                ? this
+                : new Guarantees(headline + "; " + WAIVED, allowedBy, records, results, missing, settings);
     }
 
     /** Returns whether records were lost or duplicated with permission. Such a result is shown in amber. */

@@ -15,12 +15,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GuaranteesJson {
     private GuaranteesJson() {}
 
-    /** Adds the fields {@code headline}, {@code allowed-by}, {@code effective} and {@code guarantees} to an object. */
+    /** Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective} and {@code guarantees} to an object. */
     public static void write(Guarantees guarantees, ObjectNode parent) {
         parent.put("headline", guarantees.headline());
         guarantees
                 .allowedBy()
                 .forEach(setting -> parent.withArrayProperty("allowed-by").add(setting));
+        guarantees
+                .waived()
+                .forEach(missing -> parent.withArrayProperty("waived").add(missing));
         if (!guarantees.settings().equals(DurabilitySettings.NONE)) {
             parent.set("effective", StrictJson.MAPPER.valueToTree(guarantees.settings()));
         }
@@ -68,6 +71,7 @@ public final class GuaranteesJson {
                         counts.path("lost-after-read").asLong(0),
                         counts.path("undecided").asLong(0)),
                 results,
+                StrictJson.list(parent, "waived", String.class),
                 StrictJson.field(parent, "effective", DurabilitySettings.class).orElse(DurabilitySettings.NONE));
     }
 

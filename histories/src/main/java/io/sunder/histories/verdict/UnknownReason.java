@@ -99,14 +99,11 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         MISSED_HEARTBEATS(Category.MACHINE, AVAILABILITY),
         /** A node exited, and the machine or an earlier fault may be the cause. */
         NODE_EXITED(Category.MACHINE, AVAILABILITY),
-        /** The history file is truncated. */
-        HISTORY_TRUNCATED(Category.MISSING_EVIDENCE, Guarantee.values()),
-        /** The protocol trace is damaged, empty or truncated, or belongs to another run. */
-        TRACE_UNUSABLE(Category.MISSING_EVIDENCE, Guarantee.REPLICATION),
-        /** A check lost its evidence during the run, for example because the protocol trace ended. */
-        EVIDENCE_LOST(Category.MISSING_EVIDENCE),
-        /** The history has too few sends or polls, and contains operations that the checkers do not support. */
-        UNSUPPORTED_OPERATIONS(Category.MISSING_EVIDENCE),
+        /**
+         * Evidence that the history declares is absent or damaged, a run has lost some, or a reader has skipped, cut or
+         * guessed some. The requirements can waive this reason, and no other.
+         */
+        EVIDENCE_MISSING(Category.MISSING_EVIDENCE),
         /** The tool that wrote an imported log reported a problem itself. */
         VERIFIER_ALARM(Category.CLUSTER, Guarantee.values()),
         /** Acknowledged records were never consumed, and no consumer read past them. */

@@ -377,7 +377,7 @@ class ExternalWritesTest {
         application = true;
         trace.truncate("it is full");
 
-        assertThat(check().unknownMessages()).anyMatch(message -> message.contains("application's work was lost"));
+        assertThat(check().unknownMessages()).anyMatch(message -> message.contains("application's work is missing"));
     }
 
     @Test

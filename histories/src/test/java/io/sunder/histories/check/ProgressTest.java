@@ -41,7 +41,9 @@ class ProgressTest {
     private String check(String text, String... appendedEvents) throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>(HistoryText.lines(text));
         for (String event : appendedEvents) {
-            lines.add("{\"index\":" + (1_000_000 + lines.size()) + "," + event.replace('\'', '"') + "}");
+            lines.add("{\"index\":"
+                    + lines.stream().filter(line -> line.contains("\"index\"")).count() + "," + event.replace('\'', '"')
+                    + "}");
         }
         Path file = Files.write(Files.createTempFile(directory, "history", ".jsonl"), lines);
         Verdict verdict = HistoryCheck.check(file);
@@ -99,7 +101,9 @@ class ProgressTest {
     @Test
     void theChecksumOfTheTraceDoesNotEndAStall() throws Exception {
         String checksum = "'time':201000000000,'process':'nemesis','type':'info','f':'trace','value':{'checksum':'x'}";
-        assertEquals("no-progress", check(START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n"), checksum));
+        assertEquals(
+                "no-progress evidence-missing",
+                check(START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n"), checksum));
     }
 
     @Test

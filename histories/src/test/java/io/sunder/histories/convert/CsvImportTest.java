@@ -77,9 +77,10 @@ class CsvImportTest {
         String reads = SENDS + "read,q-0,0,10,ok,2,poll,6,7,6,7\nread,q-0,1,11,ok,2,poll,6,7,6,7\n"
                 + "read,q-0,2,12,ok,2,poll,6,7,6,7\n";
 
-        Verdict omitted = run(reads + "read,q-0,0,10,ok,2,poll,10,11,8,9\n").verdict();
+        Verdict omitted =
+                run(reads + "read,q-0,0,10,ok,2,poll,10,11,8,9\n").waived().verdict();
         assertEquals("valid", ImportRun.summary(omitted));
-        assertEquals(1, omitted.warnings().size(), omitted::toJson);
+        assertEquals(1, omitted.guarantees().waived().size(), omitted::toJson);
         assertEquals(
                 "invalid, 1 nonmonotonic-poll",
                 run(reads + "read,q-0,0,10,ok,2,poll,8,9,8,9\n").result());

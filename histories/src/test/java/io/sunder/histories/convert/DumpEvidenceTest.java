@@ -123,7 +123,7 @@ class DumpEvidenceTest {
                 .transactional(2, 4, "pay")
                 .commit(3, 4);
 
-        assertEquals("valid", run(log, kcat(0, 2, "", "pay")).result());
+        assertEquals("valid", run(log, kcat(0, 2, "", "pay")).waived().result());
         assertEquals(
                 "valid", run(log, kcat(0, 2, "", "pay")).acknowledged("pay").result());
         assertEquals(
@@ -153,10 +153,11 @@ class DumpEvidenceTest {
                 .plain(5)
                 .withoutRecords();
 
-        Verdict verdict =
-                run(log, console("0=v0", "1=v1", "2=v2", "3=t", "5=v5")).verdict();
+        Verdict verdict = run(log, console("0=v0", "1=v1", "2=v2", "3=t", "5=v5"))
+                .waived()
+                .verdict();
         assertEquals("valid", ImportRun.summary(verdict));
-        assertTrue(verdict.warnings().toString().contains("only its offsets are compared"), verdict::toJson);
+        assertEquals(1, verdict.guarantees().waived().size());
         assertEquals(
                 "invalid, 1 int-poll-skip", run(log, console("0=v0", "2=v2")).result());
     }
@@ -185,7 +186,8 @@ class DumpEvidenceTest {
     void aDumpThatEndsWithinABatchDoesNotLackItsOtherRecords() throws IOException {
         String cut = dump().plain(0, 1).toString().replace("lastOffset: 1 count: 1", "lastOffset: 2 count: 2");
 
-        assertEquals("valid", run(cut, dump().plain(0, 1, 2)).result());
+        assertEquals("unknown", run(cut, dump().plain(0, 1, 2)).result());
+        assertEquals("valid", run(cut, dump().plain(0, 1, 2)).waived().result());
     }
 
     @Test
@@ -212,6 +214,7 @@ class DumpEvidenceTest {
         assertEquals(
                 "valid",
                 run(cleaned.withoutRecords(), consumer)
+                        .waived()
                         .contract("cleanup-policy", "compact")
                         .result());
         assertEquals(
@@ -241,6 +244,7 @@ class DumpEvidenceTest {
         assertEquals(
                 "valid",
                 run(producer(3, 1), dump().plain(0, 1, 2).withoutRecords(), console("0=v0", "1=v1", "2=v2"))
+                        .waived()
                         .result());
     }
 }

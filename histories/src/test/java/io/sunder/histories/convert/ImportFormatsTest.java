@@ -93,7 +93,7 @@ class ImportFormatsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> aTruncatedLastLineIsSkippedAndReported() {
+    Stream<DynamicTest> aTruncatedLastLineIsMissingEvidence() {
         return detectedFormats()
                 .filter(format -> format instanceof ClientLog)
                 .map(format -> DynamicTest.dynamicTest(format.name(), () -> {
@@ -101,10 +101,11 @@ class ImportFormatsTest {
                     ImportedLogs whole = ImportedLogs.of(folder, "whole", example.get(0));
                     ImportedLogs torn = ImportedLogs.of(
                             folder, "torn", example.get(0) + example.get(1).strip());
-                    assertEquals(whole.events(), torn.events());
+                    int last = whole.events().size();
+                    assertEquals(whole.events(), torn.events().subList(0, last));
                     assertTrue(
-                            torn.notes().contains("torn: the last line is truncated and was ignored"),
-                            torn.notes()::toString);
+                            torn.events().get(last).startsWith("nemesis info missing-evidence"),
+                            torn.events()::toString);
                 }));
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.histories.convert;
 
-import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.Histories;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
@@ -24,6 +25,7 @@ public final class ImportRun {
     private final List<HistorySource> partialReadBack = new ArrayList<>();
     private final ObjectNode contract = JsonNodeFactory.instance.objectNode();
     private int count;
+    private boolean waived;
 
     /** Starts an import of files whose contents are the objects' texts. */
     public ImportRun(Path folder, Object... texts) throws IOException {
@@ -57,10 +59,18 @@ public final class ImportRun {
         return this;
     }
 
+    /** Waives missing evidence. */
+    public ImportRun waived() {
+        waived = true;
+        return this;
+    }
+
     Verdict verdict() throws IOException {
         StringWriter out = new StringWriter();
         HistoryImport.run(new HistoryImport.Sources(files, acknowledged, readBack, partialReadBack), contract, out);
-        return HistoryCheck.check(Files.writeString(folder.resolve("imported.jsonl"), out.toString()));
+        return Histories.check(
+                Files.writeString(folder.resolve("imported.jsonl"), out.toString()),
+                Requirements.DEFAULT.allowingMissingEvidence(waived));
     }
 
     /** Returns the outcome and the violations, such as {@code invalid, 2 lost-write}. */

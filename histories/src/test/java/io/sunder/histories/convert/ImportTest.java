@@ -11,6 +11,7 @@ import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -132,7 +133,7 @@ class ImportTest {
                 new Case("{:index 0, :a }\n{}", "line 1: is not valid EDN"),
                 new Case("[{:index 0 :process 1 :type :invoke :f :poll}] {:a 1}", "unexpected content after the end"),
                 new Case("{:index 0, :x {5 1, \"5\" 2}}\n", "line 1: two keys of a map are both 5"),
-                new Case("{:index 0 :process 1 :type :ok :f :poll}\n", "line 1: process 1 completes poll"))) {
+                new Case("{:index 0 :process 1 :type :fail :f :poll}\n", "line 1: process 1 completes poll"))) {
             Path file = file("bad.edn", one.text);
             HistoryException thrown = assertThrows(HistoryException.class, () -> HistoryCheck.check(file));
             assertTrue(thrown.getMessage().contains(one.message), thrown::getMessage);
@@ -146,7 +147,9 @@ class ImportTest {
                 new String[] {JEPSEN + "{:type :inv", JEPSEN + "{:type \"inv", "[" + JEPSEN, "[" + JEPSEN + "{"}) {
             Verdict verdict = HistoryCheck.check(file("torn.edn", cut));
             assertEquals("unknown", verdict.outcome().json(), cut);
-            assertTrue(verdict.unknownMessages().get(0).startsWith("the history is truncated"), verdict::toJson);
+            assertEquals(
+                    UnknownReason.Kind.EVIDENCE_MISSING,
+                    verdict.unknown().get(0).kind());
             assertEquals(19, verdict.events());
         }
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.verdict.Verdict;
 import java.io.IOException;
@@ -104,20 +105,20 @@ class ValueListTest {
                 .verdict();
 
         assertEquals("valid", ImportRun.summary(verdict));
-        assertTrue(verdict.warnings().toString().contains("values are not unique"), verdict::toJson);
         assertEquals(
                 "invalid, 1 lost-write",
                 run().acknowledged("on", "off", "on").readBack("on", "off").result());
     }
 
     @Test
-    void equalPayloadsWithoutAKnownSendGiveAWarning() throws IOException {
+    void equalPayloadsWithoutAKnownSendAreMissingEvidence() throws IOException {
         String consumer = kcat(0, 0, "lamp", "on") + kcat(0, 1, "fan", "on") + kcat(0, 2, "lamp", "on");
 
         for (Verdict verdict : List.of(
                 run(consumer, consumer).verdict(), run().readBack("on", "on").verdict())) {
-            assertEquals("valid", ImportRun.summary(verdict));
-            assertTrue(verdict.warnings().toString().contains("not unique, for example 'on'"), verdict::toJson);
+            assertEquals("unknown", ImportRun.summary(verdict));
+            assertEquals(
+                    List.of(Guarantee.NO_DUPLICATES), verdict.unknown().get(0).guarantees());
         }
         assertEquals(
                 "invalid, 1 duplicate",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.histories.Histories;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.notation.HistoryText;
 import java.io.ByteArrayOutputStream;
@@ -251,7 +252,12 @@ class MalformedHistoryTest {
                 {"index":11,"time":4,"process":4,"type":"invoke","f":"send","value":[["send","7",123456789012345678901234567890]]}
                 """);
         var verdict = HistoryCheck.check(file);
-        assertEquals("valid", verdict.outcome().json(), verdict::toPrettyJson);
+        assertEquals(2, verdict.unknown().size(), "the gap in the indexes, and the unsupported operation");
+        assertEquals(
+                "valid",
+                Histories.check(file, Requirements.DEFAULT.allowingMissingEvidence(true))
+                        .outcome()
+                        .json());
         assertEquals(8, verdict.events());
         assertEquals(1, verdict.operations().get("debug").ok());
         assertEquals(1, verdict.operations().get("send").info());

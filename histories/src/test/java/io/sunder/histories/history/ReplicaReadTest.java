@@ -67,7 +67,7 @@ class ReplicaReadTest {
     @Test
     void recordedReplicaReadIsReadBack() throws IOException {
         Path file = folder.resolve("history.jsonl");
-        ReplicaLogRead logs = new ReplicaLogRead(2).log("orders-0", 5, 1010, 1012);
+        ReplicaLogRead logs = new ReplicaLogRead(2).log("orders-0", 5, 1010, (1L << 40) + 1);
         logs.record(1009, 317).record(1L << 40, 318).epoch(4, 5).epoch(5, 1009);
         logs.transaction(new TransactionEntry(1009, 7, TransactionEntry.Type.RECORD));
         logs.transaction(new TransactionEntry(1010, 7, TransactionEntry.Type.ABORT));

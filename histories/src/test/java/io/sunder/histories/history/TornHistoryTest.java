@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.histories.history.write.HistoryRecorderTest;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,21 +59,21 @@ class TornHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl", "jsonl.gz", "jsonl.zst"})
-    void completeFileGivesNoWarning(String suffix) throws IOException {
+    void completeFileLacksNothing(String suffix) throws IOException {
         recorded(suffix);
         Verdict verdict = HistoryCheck.check(folder.resolve("whole." + suffix));
         assertEquals(EVENTS, verdict.events());
-        assertTrue(verdict.warnings().isEmpty(), verdict.warnings()::toString);
+        assertEquals(List.of(), missing(verdict));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"jsonl.gz", "jsonl.zst"})
-    void truncatedStreamGivesAWarning(String suffix) throws IOException {
+    void truncatedStreamIsMissingEvidence(String suffix) throws IOException {
         byte[] whole = recorded(suffix);
         Path file = folder.resolve("cut." + suffix);
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
         Verdict verdict = HistoryCheck.check(file);
-        assertTrue(String.join(" ", verdict.warnings()).contains("truncated"), verdict::toJson);
+        assertEquals(1, missing(verdict).size());
         assertEquals("unknown", verdict.outcome().json());
     }
 
@@ -83,11 +85,10 @@ class TornHistoryTest {
                 HistoryCheck.check(write("whole.jsonl", whole)).outcome().json());
         Verdict torn = HistoryCheck.check(write("torn.jsonl", whole + "{\"index\":99,\"ti"));
         assertEquals("unknown", torn.outcome().json());
-        assertTrue(torn.unknownMessages().get(0).startsWith("the history is truncated: line "), torn::toJson);
-        assertTrue(torn.toJson().contains("\"warnings\":[\"line "), torn::toJson);
+        assertEquals(1, missing(torn).size());
         String[] text = VerdictText.render(torn, false).split("\n", -1);
         assertTrue(text[0].startsWith("UNKNOWN"), text[0]);
-        assertTrue(text[1].contains("undecided    the history is truncated: line "), text[1]);
+        assertTrue(text[1].contains("--allow-missing-evidence"), text[1]);
     }
 
     @Test
@@ -95,8 +96,7 @@ class TornHistoryTest {
         String whole = Files.readString(Path.of("examples", "lost-write.jsonl"));
         Verdict torn = HistoryCheck.check(write("torn.jsonl", whole + "{\"index\":99,\"ti"));
         assertEquals("invalid", torn.outcome().json());
-        assertTrue(VerdictText.render(torn, false).contains("warning: line "));
-        assertTrue(torn.toJson().contains("the history is truncated"), torn::toJson);
+        assertTrue(VerdictText.render(torn, false).contains(missing(torn).get(0)));
     }
 
     @Test
@@ -106,18 +106,25 @@ class TornHistoryTest {
         assertTrue(thrown.getMessage().contains("line 1: is not valid JSON"), thrown::getMessage);
     }
 
+    private static List<String> missing(Verdict verdict) {
+        return verdict.unknown().stream()
+                .filter(reason -> reason.kind() == UnknownReason.Kind.EVIDENCE_MISSING)
+                .map(UnknownReason::message)
+                .toList();
+    }
+
     private Path write(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
     }
 
     @Test
-    void aTornLastLineGivesAWarningThatNamesIt() throws IOException {
+    void aTornLastLineIsNamed() throws IOException {
         byte[] whole = recorded("jsonl");
         Path file = folder.resolve("torn.jsonl");
         Files.write(file, Arrays.copyOf(whole, whole.length - 10));
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(EVENTS - 1, verdict.events());
-        assertTrue(verdict.warnings().get(0).startsWith("line " + (EVENTS + 1)), verdict.warnings()::toString);
+        assertTrue(missing(verdict).get(0).contains("line " + (EVENTS + 1)), verdict::toJson);
     }
 
     @Test
@@ -127,7 +134,7 @@ class TornHistoryTest {
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(EVENTS, verdict.events());
-        assertTrue(verdict.warnings().isEmpty(), verdict.warnings()::toString);
+        assertEquals(List.of(), missing(verdict));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.sunder.harness.broker;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.io.yaml.Suggestion;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.history.Suggestion;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

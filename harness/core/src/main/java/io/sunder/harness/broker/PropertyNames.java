@@ -1,6 +1,6 @@
 package io.sunder.harness.broker;
 
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

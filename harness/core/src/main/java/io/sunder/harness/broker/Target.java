@@ -1,7 +1,7 @@
 package io.sunder.harness.broker;
 
 import io.sunder.harness.error.ScenarioException;
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import java.util.Collection;
 import java.util.EnumSet;

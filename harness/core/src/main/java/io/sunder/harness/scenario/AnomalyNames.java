@@ -1,6 +1,6 @@
 package io.sunder.harness.scenario;
 
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.util.List;
 

@@ -178,7 +178,7 @@ public record Scenario(
      * @param maxUnavailable the gap above which the run fails, if there is such a limit
      * @param maxSendLatency the latencies of sends above which the run fails
      * @param traceMb the compressed size in MiB at which the protocol trace ends; with 0, none is recorded
-     * @param allowLostEvidence whether the run can be valid although a check lost its evidence
+     * @param allowMissingEvidence whether the run can be valid although evidence is missing
      */
     public record Limits(
             Duration time,
@@ -189,7 +189,7 @@ public record Scenario(
             Optional<Duration> maxUnavailable,
             Map<Percentile, Duration> maxSendLatency,
             int traceMb,
-            boolean allowLostEvidence) {
+            boolean allowMissingEvidence) {
         /** The {@code traceMb} of a trace that only the free disk limits. */
         public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
 
@@ -204,7 +204,7 @@ public record Scenario(
                     maxUnavailable,
                     maxSendLatency,
                     traceMb,
-                    allowLostEvidence);
+                    allowMissingEvidence);
         }
 
         /** Returns a copy that needs another number of acknowledged sends. */
@@ -218,7 +218,7 @@ public record Scenario(
                     maxUnavailable,
                     maxSendLatency,
                     traceMb,
-                    allowLostEvidence);
+                    allowMissingEvidence);
         }
 
         /** Returns a copy with another time limit. */
@@ -232,7 +232,7 @@ public record Scenario(
                     maxUnavailable,
                     maxSendLatency,
                     traceMb,
-                    allowLostEvidence);
+                    allowMissingEvidence);
         }
     }
 

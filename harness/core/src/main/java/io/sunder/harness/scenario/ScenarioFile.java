@@ -237,7 +237,7 @@ public final class ScenarioFile {
                 file.find("trace-limit-mb").isPresent()
                         ? file.integer("trace-limit-mb")
                         : Scenario.Limits.UNLIMITED_TRACE,
-                file.find("allow-lost-evidence").map(YamlValue::bool).orElse(false));
+                file.find("allow-missing-evidence").map(YamlValue::bool).orElse(false));
     }
 
     private static Map<Percentile, Duration> latencies(YamlValue value) {

@@ -4,7 +4,7 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.extension.BundledExtensions;
 import io.sunder.harness.extension.Extension;
 import io.sunder.harness.extension.Extensions;
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

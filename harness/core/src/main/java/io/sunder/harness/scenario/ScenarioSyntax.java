@@ -142,9 +142,9 @@ public final class ScenarioSyntax {
                     ScalarSyntax.integer(0, Integer.MAX_VALUE),
                     "The maximum size of the protocol trace; by default, only the free disk limits it. With 0, no trace is recorded."),
             key(
-                            "allow-lost-evidence",
+                            "allow-missing-evidence",
                             ScalarSyntax.BOOLEAN,
-                            "Whether the run can be valid although a check lost its evidence, as when the trace ends early.")
+                            "Whether the run can be valid although evidence is missing, as when the trace ends early.")
                     .orElse(false),
             key("seed", ScalarSyntax.integer(Long.MIN_VALUE, Long.MAX_VALUE), "The seed for all random choices.")
                     .orElse(1),

@@ -4,6 +4,7 @@ import static io.sunder.histories.verdict.GuaranteeText.counted;
 
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.yaml.YamlValue;
+import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.util.Collections;
@@ -44,6 +45,15 @@ public record Decision(Result result, String label, String sentence, boolean dam
      * Decides a job. It passes if it has an item, and all items pass. Otherwise the first of the worst items decides.
      */
     public static Decision of(List<? extends Item> items) {
+        Decision decision = decide(items);
+        boolean waived = runs(items).anyMatch(run -> !run.guarantees().waived().isEmpty());
+        return waived && !decision.sentence.contains(Guarantees.WAIVED)
+                ? new Decision(
+                        decision.result, decision.label, decision.sentence + "; " + Guarantees.WAIVED, decision.damaged)
+                : decision;
+    }
+
+    private static Decision decide(List<? extends Item> items) {
         Item worst = items.isEmpty() ? new Item.Untested("nothing was tested") : worst(items);
         Result result = worst.result();
         List<RunItem> runs = runs(items).toList();

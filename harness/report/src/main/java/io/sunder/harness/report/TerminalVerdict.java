@@ -54,6 +54,7 @@ public final class TerminalVerdict {
         if (!decision.sentence().equals(guarantees.headline())) {
             summary.add(Rank.ESSENTIAL, "verdict", verdict.outcome().json() + ": " + guarantees.headline());
         }
+        summary.addAll(Rank.ESSENTIAL, "waived", verdict.guarantees().waived(), MAX_WARNINGS);
         summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
         List<String> reasons = verdict.reasons();
         reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));

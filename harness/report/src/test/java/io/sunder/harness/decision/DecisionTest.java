@@ -54,7 +54,12 @@ class DecisionTest {
                         group(parts[0], "orders-0", false), Standing.valueOf(parts[1]), Optional.empty()))
                 .toList();
         Guarantees guarantees = new Guarantees(
-                "the headline", List.of(), new RecordCounts(1_000, lost, 0, 0, 0), List.of(), DurabilitySettings.NONE);
+                "the headline",
+                List.of(),
+                new RecordCounts(1_000, lost, 0, 0, 0),
+                List.of(),
+                List.of(),
+                DurabilitySettings.NONE);
         return new RunItem(
                 name,
                 expected(outcome).outcome(),

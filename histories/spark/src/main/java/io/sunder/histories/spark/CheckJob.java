@@ -66,6 +66,9 @@ public final class CheckJob implements Callable<Integer> {
     @Option(names = "--contract", paramLabel = "SETTING=VALUE", split = ",", description = "As for 'sunder check'.")
     private Map<String, String> assumed = new TreeMap<>();
 
+    @Option(names = "--" + Requirements.WAIVER, description = "As for 'sunder check'.")
+    private boolean allowMissingEvidence;
+
     private CheckJob() {}
 
     public static void main(String[] args) {
@@ -88,7 +91,7 @@ public final class CheckJob implements Callable<Integer> {
         }
         Requirements requirements;
         try {
-            requirements = Requirements.parse(required, assumed);
+            requirements = Requirements.parse(required, assumed).allowingMissingEvidence(allowMissingEvidence);
         } catch (IllegalArgumentException e) {
             System.err.println("sunder: " + e.getMessage());
             return BAD_INPUT;

@@ -68,6 +68,7 @@ final class SparkCheck {
         int examples = maxExamples;
         List<String> written = requirements.written();
         Map<String, String> assumed = requirements.assumed();
+        boolean waived = requirements.allowsMissingEvidence();
         Path scratch = new Path(shared, "_packed-" + UUID.randomUUID());
         List<FilePiece> pieces = FilePiece.of(history, spark.hadoopConfiguration(), pieceBytes);
         Optional<java.nio.file.Path> trace = localTrace(history);
@@ -90,7 +91,11 @@ final class SparkCheck {
                                     round.get(0).bytes() / 1_000_000),
                             round.stream().map(JSON::writeValueAsString).toList(),
                             PassResult.class,
-                            pass -> passes(ordered, hadoop, examples, Requirements.parse(written, assumed))
+                            pass -> passes(
+                                            ordered,
+                                            hadoop,
+                                            examples,
+                                            Requirements.parse(written, assumed).allowingMissingEvidence(waived))
                                     .run(JSON.readValue(pass, Pass.class), TraceFile.none())));
         } finally {
             scratch.getFileSystem(spark.hadoopConfiguration()).delete(scratch, true);

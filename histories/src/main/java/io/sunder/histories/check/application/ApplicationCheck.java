@@ -23,6 +23,7 @@ import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
 import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
@@ -93,7 +94,7 @@ public final class ApplicationCheck {
             // The requests show whether the faults met any work, and when the application had caught up.
             Optional<String> lost =
                     check.trace.firstLoss().map(TraceGap::describe).or(traced::earlyEnd);
-            lost.ifPresent(why -> report.lostEvidence(List.of(Guarantee.PROCESSING), "the application's work", why));
+            lost.ifPresent(why -> report.add(MissingEvidence.of("the application's work", why, Guarantee.PROCESSING)));
             report.add(check.summary());
         }
         risks.found().forEach(report::add);

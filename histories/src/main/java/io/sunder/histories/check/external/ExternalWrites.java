@@ -12,6 +12,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.trace.ExternalRead;
 import io.sunder.histories.trace.FinalBatches;
 import io.sunder.histories.trace.TraceFile;
@@ -168,7 +169,7 @@ public final class ExternalWrites {
                 .map(TraceGap::describe)
                 .or(summary::earlyEnd);
         if (part.reason() == Reason.INCOMPLETE_TRACE && lost.isPresent()) {
-            report.lostEvidence(guarantees, "the writes of your clients", lost.get());
+            report.add(new MissingEvidence("the writes of your clients", lost.get(), guarantees));
             return;
         }
         guarantees.forEach(guarantee -> report.untested(guarantee, part.subject(), part.why()));

@@ -7,6 +7,7 @@ import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.ApplicationSummary;
@@ -216,16 +217,10 @@ public final class Report {
         untested.add(new Untested(guarantee, new Gap(what, why)));
     }
 
-    /**
-     * Records that a check lost its evidence during the run. Unlike a check that was never possible, this makes the
-     * verdict unknown, unless the header allows it.
-     */
-    public void lostEvidence(List<Guarantee> guarantees, String what, String why) {
-        guarantees.forEach(guarantee -> untested(guarantee, what, why));
-        if (!history.expectations().allowLostEvidence()) {
-            add(new UnknownReason(
-                    UnknownReason.Kind.EVIDENCE_LOST, "evidence for " + what + " was lost: " + why, guarantees));
-        }
+    /** Records missing evidence. Unlike a check that was never possible, it makes the verdict unknown. */
+    public void add(MissingEvidence missing) {
+        missing.undecided().forEach(guarantee -> untested(guarantee, missing.what(), missing.why()));
+        add(new UnknownReason(UnknownReason.Kind.EVIDENCE_MISSING, missing.describe(), missing.undecided()));
     }
 
     /** Returns the locations of the single findings, other than notes and consequences. */

@@ -11,6 +11,7 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Percentile;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultImpact;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class LatencyLimits {
     }
 
     private static void undecided(Report report, String reason) {
-        report.lostEvidence(List.of(Guarantee.AVAILABILITY), "the latency limit", reason);
+        report.add(MissingEvidence.of("the latency limit", reason, Guarantee.AVAILABILITY));
     }
 
     private static Optional<String> excess(SendTotals sends, long missing, Percentile percentile, long limitMs) {

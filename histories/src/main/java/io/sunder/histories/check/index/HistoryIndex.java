@@ -18,6 +18,7 @@ import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -271,6 +273,21 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the summary of reading the file. */
     public ReadSummary summary() {
         return summary;
+    }
+
+    /** Returns the missing evidence that the history records, and that reading it has shown. It omits the trace. */
+    public List<MissingEvidence> missingEvidence() {
+        Set<MissingEvidence> missing = new LinkedHashSet<>(faults.notes().missingEvidence());
+        missing.addAll(summary.missing());
+        missing.addAll(tally.unsupported());
+        cluster.missingBounds().forEach(why -> missing.add(MissingEvidence.ofObserver(why)));
+        // Only another tool describes its faults freely.
+        if (header.flatMap(HistoryHeader::provenance).isPresent()) {
+            faults.unpaired()
+                    .keySet()
+                    .forEach(f -> missing.add(MissingEvidence.of("the fault " + f, "an event has no id or no phase")));
+        }
+        return List.copyOf(missing);
     }
 
     public Optional<HistoryHeader> header() {

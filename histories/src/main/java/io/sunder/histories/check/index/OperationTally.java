@@ -2,6 +2,7 @@ package io.sunder.histories.check.index;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.verdict.Verdict.CompletionCounts;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -10,12 +11,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Counts completions by operation and error message. An operation that never completed counts as {@code info}. */
 public final class OperationTally {
     private static final String NEVER_COMPLETED = "never completed";
+
+    /** The operations of Jepsen's workload and of imports that neither write nor read. */
+    private static final Set<String> WITHOUT_RECORDS = Set.of("debug-topic-partitions", "acknowledge-failed");
+
+    private static final int MAX_LISTED = 5;
 
     private static final class Counts {
         private long ok;
@@ -95,9 +102,19 @@ public final class OperationTally {
                 : known.computeIfAbsent(kind, k -> new Counts());
     }
 
-    /** Returns the {@code f} values that no checker supports, sorted. */
-    public List<String> unknownOperations() {
-        return List.copyOf(others.keySet());
+    /** Returns the operations that no checker supports, and that may have written or read records. */
+    List<MissingEvidence> unsupported() {
+        List<String> names = others.entrySet().stream()
+                .filter(other -> other.getValue().ok + other.getValue().info > 0)
+                .map(Map.Entry::getKey)
+                .filter(f -> !WITHOUT_RECORDS.contains(f))
+                .limit(MAX_LISTED)
+                .toList();
+        return names.isEmpty()
+                ? List.of()
+                : List.of(MissingEvidence.of(
+                        "the operations " + String.join(", ", names),
+                        "their f is not supported; writes must be named send, and reads poll"));
     }
 
     public Map<String, CompletionCounts> counts() {

@@ -6,6 +6,7 @@ import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceFile;
 import io.sunder.histories.trace.TraceGap;
@@ -13,7 +14,6 @@ import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Extent;
-import io.sunder.histories.verdict.UnknownReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +39,11 @@ public final class InvariantCheck {
     public void check(RunEvidence run, Report report) {
         Optional<String> problem = run.trace().problem();
         if (problem.isPresent()) {
-            report.add(new UnknownReason(UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace " + problem.get()));
+            report.add(missing("the protocol trace " + problem.get()));
             return;
         }
         if (historyEndsEarly(run)) {
-            report.add(new UnknownReason(
-                    UnknownReason.Kind.HISTORY_TRUNCATED,
-                    "the history is truncated: it ends before the checksum of its complete trace"));
+            report.add(MissingEvidence.ofTruncation("it ends before the checksum of its complete trace"));
         }
 
         try {
@@ -54,8 +52,7 @@ public final class InvariantCheck {
             reportCoverage(run.trace(), summary, monitor, report);
         } catch (HistoryException e) {
             // The checksum also holds for a trace with entries that only another release can parse.
-            report.add(new UnknownReason(
-                    UnknownReason.Kind.TRACE_UNUSABLE, "the protocol trace cannot be read: " + e.getMessage()));
+            report.add(missing("the protocol trace cannot be read: " + e.getMessage()));
             return;
         }
         Set<String> unavailable = run.partitions().findings().stream()
@@ -67,10 +64,14 @@ public final class InvariantCheck {
                         report.add(broken.aloneAt(broken.step().orElseThrow().timeNanos())));
     }
 
-    /** A history that was cut between lines seems intact, but a run that completes its trace records the checksum. */
+    private static MissingEvidence missing(String why) {
+        return MissingEvidence.of(INVARIANTS, why, Guarantee.REPLICATION);
+    }
+
+    /** A history that declares no end may be cut between lines. A run that completes its trace records the checksum. */
     private static boolean historyEndsEarly(RunEvidence run) {
         return run.history().faults().notes().traceChecksum().isEmpty()
-                && run.history().summary().truncation().isEmpty()
+                && run.history().summary().missing().isEmpty()
                 && run.trace()
                         .fingerprint()
                         .filter(trace -> trace.history().isPresent() && trace.complete())
@@ -84,7 +85,7 @@ public final class InvariantCheck {
                 .or(() -> lastingDamage(monitor));
         Optional<String> lost = lostEvidence(summary, monitor);
         if (lost.isPresent()) {
-            report.lostEvidence(List.of(Guarantee.REPLICATION), INVARIANTS, lost.get());
+            report.add(missing(lost.get()));
         } else if (missing.isPresent()) {
             report.untested(Guarantee.REPLICATION, INVARIANTS, missing.get());
         } else {

@@ -3,6 +3,7 @@ package io.sunder.histories.check.progress;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
@@ -163,7 +164,8 @@ public final class ProgressTracker implements HistoryVisitor {
             if (note.kind() == NoteKind.RECOVERED) {
                 period.restart(event);
             }
-        } else if (value != null && !(value instanceof NemesisEvent.TraceCompleted)) {
+        } else if (value != null
+                && !(value instanceof NemesisEvent.TraceCompleted || value instanceof MissingEvidence)) {
             if (!(value instanceof NemesisEvent.HarnessPause) && awaited.isPresent()) {
                 endOutage();
             }

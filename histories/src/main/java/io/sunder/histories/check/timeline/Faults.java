@@ -6,6 +6,7 @@ import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.FaultEvent.Begun;
 import io.sunder.histories.history.event.FaultEvent.Ended;
 import io.sunder.histories.history.event.FaultEvent.Witnessed;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
@@ -133,6 +134,8 @@ public final class Faults {
             end(end, event);
         } else if (value instanceof NemesisEvent.Note note) {
             notes.add(note);
+        } else if (value instanceof MissingEvidence missing) {
+            notes.add(missing);
         } else if (value instanceof NemesisEvent.HarnessPause pause) {
             notes.add(pause, event.index());
         } else if (value instanceof NemesisEvent.TraceCompleted trace) {

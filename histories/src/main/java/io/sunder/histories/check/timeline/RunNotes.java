@@ -1,5 +1,6 @@
 package io.sunder.histories.check.timeline;
 
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
@@ -13,11 +14,16 @@ import java.util.Optional;
 public final class RunNotes {
     private final Map<NoteKind, List<String>> problems = new EnumMap<>(NoteKind.class);
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
+    private final List<MissingEvidence> missingEvidence = new ArrayList<>();
     private long lastPauseEvent = EventIndex.NONE;
     private Optional<String> traceChecksum = Optional.empty();
 
     void add(NemesisEvent.Note note) {
         problems.computeIfAbsent(note.kind(), kind -> new ArrayList<>()).addAll(note.problems());
+    }
+
+    void add(MissingEvidence missing) {
+        missingEvidence.add(missing);
     }
 
     void add(HarnessPause pause, long event) {
@@ -52,9 +58,9 @@ public final class RunNotes {
         return problemsOf(NoteKind.UNTESTED);
     }
 
-    /** Returns the failures of the cluster's observers. */
-    public List<String> lostEvidence() {
-        return problemsOf(NoteKind.EVIDENCE_LOST);
+    /** Returns the missing evidence that the history records as events. */
+    public List<MissingEvidence> missingEvidence() {
+        return List.copyOf(missingEvidence);
     }
 
     /** Returns the reasons why the cluster never became ready. */
@@ -72,7 +78,7 @@ public final class RunNotes {
         return problemsOf(NoteKind.ALARM);
     }
 
-    /** Returns the ways in which missing evidence limits the check, in a run or in the input of an import. */
+    /** Returns the caveats about the run that do not affect the verdict. */
     public List<String> warnings() {
         return problemsOf(NoteKind.WARNING);
     }

@@ -3,8 +3,10 @@ package io.sunder.histories.convert.merge;
 import io.sunder.histories.convert.merge.DumpedReplica.Content;
 import io.sunder.histories.convert.merge.DumpedReplica.DumpedRecord;
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -109,11 +111,10 @@ public final class ImportIndex implements ImportListener {
             recordKey(partition, record.offset(), record.recordKey());
             if (!isComparable(record)) {
                 omitsValues = true;
-                notes.warn(
-                        ImportNotes.Warning.DUMPED_VALUES_NOT_COMPARED,
-                        "the dump of " + partition
-                                + " does not show values as the clients log them, so only its offsets"
-                                + " are compared with theirs");
+                missing(
+                        MissingEvidence.of(
+                                "the values of " + partition,
+                                "the dump does not show them as the clients log them, so only its offsets are compared with theirs"));
                 return;
             }
             observed.add(partition, record.offset(), record.value());
@@ -171,10 +172,11 @@ public final class ImportIndex implements ImportListener {
     }
 
     void warnNotUnique(String value) {
-        notes.warn(
-                ImportNotes.Warning.VALUES_NOT_UNIQUE,
+        missing(MissingEvidence.of(
+                "duplicates",
                 "values are not unique, for example '" + ImportNotes.excerpt(value) + "'; equal values are treated as"
-                        + " different records, because no log shows that they were sent only once");
+                        + " different records, because no log shows that they were sent only once",
+                Guarantee.NO_DUPLICATES));
     }
 
     /**
@@ -300,10 +302,7 @@ public final class ImportIndex implements ImportListener {
         hasClientRecords = true;
         if (sends.listed(value) > 1) {
             listedTwice = Optional.of(value);
-            notes.warn(
-                    ImportNotes.Warning.VALUES_NOT_UNIQUE,
-                    "values are not unique, for example '" + ImportNotes.excerpt(value)
-                            + "'; only the number of equal values is checked");
+            note("a value is listed as acknowledged again; only the number of equal values is checked");
         }
     }
 
@@ -394,6 +393,11 @@ public final class ImportIndex implements ImportListener {
     @Override
     public void alarm(String text) {
         notes.alarm(logName, text);
+    }
+
+    @Override
+    public void missing(MissingEvidence missing) {
+        notes.missing(missing);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sunder.histories.convert.merge;
 
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.List;
 import java.util.Map;
 
@@ -87,6 +88,9 @@ public interface ImportListener {
     /** Reports that a fault started or ended, according to the log. */
     default void fault(String name, String detail) {}
 
-    /** Adds a note for the user. Repeated notes are printed once, with a count. */
+    /** Reports something that the reader has skipped, cut or guessed, and that could have shown an anomaly. */
+    default void missing(MissingEvidence missing) {}
+
+    /** Adds a note for the user, about something that cannot hide an anomaly. Repeated notes are printed once, with a count. */
     default void note(String note) {}
 }

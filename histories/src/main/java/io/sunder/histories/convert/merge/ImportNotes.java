@@ -1,14 +1,15 @@
 package io.sunder.histories.convert.merge;
 
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent.Note;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The messages of an import. Warnings and alarms are also written to the history, so that the verdict has them. */
+/** The messages of an import. Missing evidence and alarms are also written to the history, so that the verdict has them. */
 public final class ImportNotes {
     private static final int MAX_EXCERPT_LENGTH = 80;
 
@@ -16,25 +17,18 @@ public final class ImportNotes {
     private static final int MAX_ALARM_LENGTH = 300;
 
     private final Map<String, Long> notes = new TreeMap<>();
-    private final Map<Warning, String> warnings = new EnumMap<>(Warning.class);
+    private final Map<String, MissingEvidence> missing = new LinkedHashMap<>();
     private final List<String> alarms = new ArrayList<>();
     private long omittedAlarms;
-
-    /** A way in which the input limits the check. */
-    public enum Warning {
-        VALUES_NOT_UNIQUE,
-        DUMPED_VALUES_NOT_COMPARED,
-        ASSIGNMENTS_UNKNOWN
-    }
 
     /** Adds a note. Repeated notes are printed once, with a count. */
     public void note(String note) {
         notes.merge(note, 1L, Long::sum);
     }
 
-    /** Adds a warning, unless there is one of that type. */
-    public void warn(Warning type, String message) {
-        warnings.putIfAbsent(type, message);
+    /** Adds missing evidence, unless there is some for the same part. */
+    public void missing(MissingEvidence evidence) {
+        missing.putIfAbsent(evidence.what(), evidence);
     }
 
     /** Adds a problem that the tool which wrote a file found itself. */
@@ -55,15 +49,11 @@ public final class ImportNotes {
         return all;
     }
 
-    /** Writes the warnings and alarms as events. */
+    /** Writes the missing evidence and alarms as events. */
     public void write(ImportedEvents out) {
-        write(out, NoteKind.WARNING, List.copyOf(warnings.values()));
-        write(out, NoteKind.ALARM, alarms());
-    }
-
-    private static void write(ImportedEvents out, NoteKind kind, List<String> problems) {
-        if (!problems.isEmpty()) {
-            Note note = new Note(kind, problems);
+        missing.values().forEach(evidence -> out.fault(evidence.f(), evidence.json()));
+        if (!alarms.isEmpty()) {
+            Note note = new Note(NoteKind.ALARM, alarms());
             out.fault(note.f(), note.json());
         }
     }
@@ -73,7 +63,7 @@ public final class ImportNotes {
         List<String> messages = new ArrayList<>();
         alarms().forEach(alarm ->
                 messages.add("the tool itself reported a problem, so the history cannot be valid: " + alarm));
-        warnings.values().forEach(warning -> messages.add("warning: " + warning));
+        missing.values().forEach(evidence -> messages.add("warning: " + evidence.describe()));
         notes.forEach((note, count) -> messages.add(count > 1 ? count + " times: " + note : note));
         return messages;
     }

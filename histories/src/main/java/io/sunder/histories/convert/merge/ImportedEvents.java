@@ -1,6 +1,5 @@
 package io.sunder.histories.convert.merge;
 
-import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.EventType;
@@ -89,7 +88,7 @@ public final class ImportedEvents {
                         "imported/" + sources.get(0).name(),
                         0,
                         "imported",
-                        ContractJson.read(contractOverrides, Contract.strictest()),
+                        ContractJson.ofAllTopics(contractOverrides),
                         contractOverrides.path(ContractJson.TOPICS).properties().stream()
                                 .map(topic -> new HeaderTopic(
                                         topic.getKey(), 1, 1, ContractOverrides.ofJson(topic.getValue())))

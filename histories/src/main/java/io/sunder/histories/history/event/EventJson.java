@@ -57,6 +57,7 @@ public final class EventJson {
         ObjectNode fields = StrictJson.MAPPER.valueToTree(event);
         fields.remove("f");
         if (event instanceof Note
+                || event instanceof MissingEvidence
                 || event instanceof ClientsAwaited
                 || event instanceof HarnessPause
                 || event instanceof TraceCompleted) {
@@ -138,12 +139,17 @@ public final class EventJson {
         return row.has("resigned-in") ? Optional.of(LoggedChange.Resignation.class) : Optional.empty();
     }
 
-    /** Reads a nemesis event, which occurred at {@code timeNanos}. Returns empty for an unknown kind of note. */
+    /** Reads a nemesis event, which occurred at {@code timeNanos}. A note of an unknown kind is missing evidence. */
     public static Optional<NemesisEvent> nemesis(String f, JsonNode value, long timeNanos) {
         String phase = value.path("phase").asString("");
         boolean isNote = phase.equals("note");
         if (!(value instanceof ObjectNode fields)) {
             return Optional.of(new NemesisEvent.Unpaired(f));
+        } else if (f.equals(MissingEvidence.F)) {
+            return Optional.of(StrictJson.read(value, VALUE, MissingEvidence.class));
+        } else if (f.equals("evidence-lost")) { // as earlier runs have recorded it
+            return Optional.of(
+                    MissingEvidence.ofObserver(String.join("; ", StrictJson.list(value, "problems", String.class))));
         } else if (f.equals(HarnessPause.F) && (isNote || value.has("from"))) {
             JsonNode timed = NODES.objectNode().put("to", timeNanos).setAll(fields);
             return Optional.of(StrictJson.read(timed, VALUE, HarnessPause.class));
@@ -158,8 +164,10 @@ public final class EventJson {
         }
         Optional<NoteKind> note =
                 named(NoteKind.values(), f).filter(kind -> value.has("problems") || !AMBIGUOUS_NOTES.contains(kind));
-        if (note.isPresent() || isNote) {
-            return note.map(kind -> new Note(kind, StrictJson.list(value, "problems", String.class)));
+        if (note.isPresent()) {
+            return Optional.of(new Note(note.get(), StrictJson.list(value, "problems", String.class)));
+        } else if (isNote) {
+            return Optional.of(MissingEvidence.of("a note on the run", "its kind '" + f + "' is not known"));
         }
         // A value with all three fields is meant as Sunder's, so that an unknown phase is an error.
         boolean isFault =

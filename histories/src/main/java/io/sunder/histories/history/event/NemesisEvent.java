@@ -8,11 +8,15 @@ import java.util.List;
 /** An event of the process {@code nemesis}: a phase of a fault, or a note on the run. */
 public sealed interface NemesisEvent extends RunEvent
         permits FaultEvent,
+                MissingEvidence,
                 NemesisEvent.Note,
                 NemesisEvent.ClientsAwaited,
                 NemesisEvent.HarnessPause,
                 NemesisEvent.TraceCompleted,
                 NemesisEvent.Unpaired {
+    /** The last event of a history whose header declares it. */
+    Note END = new Note(NoteKind.END_OF_HISTORY, List.of());
+
     /** The subject of a {@link Note}. */
     enum NoteKind {
         /** The cluster could not be restored before the final read. */
@@ -24,15 +28,15 @@ public sealed interface NemesisEvent extends RunEvent
         STOPPED,
         /** The run did not reach something that its scenario was meant to test. */
         UNTESTED,
-        /** An observer of the cluster has failed, so the checks of replication lack its reports. */
-        EVIDENCE_LOST,
+        /** The history is complete. */
+        END_OF_HISTORY,
         /** The cluster never became ready. */
         NEVER_READY,
         /** A client of the workload or an external client program has failed. */
         CLIENT,
         /** A tool whose log was imported has itself reported a problem. */
         ALARM,
-        /** Missing evidence limits the check, in a run or in the input of an import. */
+        /** A caveat about the run that does not affect the verdict. */
         WARNING
     }
 

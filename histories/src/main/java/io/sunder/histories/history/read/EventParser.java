@@ -53,6 +53,7 @@ public final class EventParser {
     private boolean hasProcess;
     private boolean hasType;
     private boolean hasF;
+    private boolean hasValue;
     private boolean listsPartitions;
     private long lastTime;
 
@@ -87,7 +88,9 @@ public final class EventParser {
         target.clear();
         boolean edn = buffer[from] == '{' && buffer[from + 1] == ':';
         int end = (edn ? plainEdn : plainJson).read(buffer, from, target);
-        if (end >= 0) {
+        if (end >= 0 && target.type == EventType.OK && !target.hasPollResults) {
+            return -1; // parse reports the error
+        } else if (end >= 0) {
             lastTime = target.time;
         }
         return end;
@@ -106,6 +109,7 @@ public final class EventParser {
         hasProcess = false;
         hasType = false;
         hasF = false;
+        hasValue = false;
         listsPartitions = false;
         wrongType = null;
         JsonNode deferredValue = null;
@@ -128,7 +132,18 @@ public final class EventParser {
         } else if (listsPartitions && event.type == EventType.OK && RETURN_OFFSETS.contains(event.kind)) {
             throw new MalformedEventException(
                     "the value of a completed " + event.f + " must be a map from partition to offset, found a list");
+        } else if (event.process >= 0 && event.type == EventType.OK && !hasResult()) {
+            throw new MalformedEventException("an ok " + event.f + " must have its result in the field value");
         }
+    }
+
+    /** Returns whether the event has the result that an operation of its kind returns. It may be empty. */
+    private boolean hasResult() {
+        return switch (event.kind) {
+            case POLL, TXN -> hasValue && event.hasPollResults;
+            case SEND, END_OFFSETS, COMMITTED_OFFSETS, OPEN_TRANSACTIONS, REPLICA_READ -> hasValue;
+            default -> true;
+        };
     }
 
     private @Nullable JsonNode namedField(String name, JsonParser parser, @Nullable JsonNode deferredValue) {
@@ -416,6 +431,7 @@ public final class EventParser {
             event.value = Optional.of(BoundedTree.read(parser));
             return;
         }
+        hasValue = parser.currentToken() != JsonToken.VALUE_NULL;
         switch (event.kind) {
             case SEND, POLL, TXN -> microOps.read(parser, event);
             case ASSIGN, SUBSCRIBE, END_OFFSETS, COMMIT, READ_COMPLETE, COMMITTED_OFFSETS -> partitions(parser);

@@ -4,6 +4,7 @@ import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.RowParser.EventBatch;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
@@ -13,12 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a history of any size to a visitor in constant memory. An incomplete last line without a newline, as left by
- * a killed recorder, causes a warning. Any other invalid or inconsistent event causes a {@code HistoryException}. Blank
+ * a killed recorder, is missing evidence. Any other invalid or inconsistent event causes a {@code HistoryException}. Blank
  * lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
  */
 public final class HistoryReader {
@@ -126,11 +126,11 @@ public final class HistoryReader {
      *
      * @param events the number of events, excluding the header
      * @param truncation the evidence that the last line or the compressed stream is truncated, if any
-     * @param warnings irregularities that are not errors, including truncation
+     * @param missing the events that the file lacks, which include those that a truncation has removed
      */
-    public record ReadSummary(long events, Optional<String> truncation, List<String> warnings) {
+    public record ReadSummary(long events, Optional<String> truncation, List<MissingEvidence> missing) {
         public ReadSummary {
-            warnings = List.copyOf(warnings);
+            missing = List.copyOf(missing);
         }
     }
 
@@ -141,19 +141,16 @@ public final class HistoryReader {
     public static final class OpenOperations {
         private final Long2ObjectOpenHashMap<OpenOperation> byProcess = new Long2ObjectOpenHashMap<>();
         private final LongOpenHashSet retiredProcesses = new LongOpenHashSet();
-        private final IndexGaps gaps = new IndexGaps();
+        private final Completeness completeness = new Completeness();
         private long lastIndex = -1;
 
         void header(HistoryHeader header) {
-            gaps.header(header);
+            completeness.header(header);
         }
 
         /** Returns the summary of a history whose events have all been accepted. */
         ReadSummary summary(long events, Optional<String> truncation) {
-            return new ReadSummary(
-                    events,
-                    truncation,
-                    Stream.concat(truncation.stream(), gaps.warning().stream()).toList());
+            return new ReadSummary(events, truncation, completeness.missing(truncation));
         }
 
         /**
@@ -168,7 +165,7 @@ public final class HistoryReader {
                 throw new MalformedEventException(
                         "index " + event.index() + " does not increase: the previous event has index " + lastIndex);
             }
-            gaps.event(event, lastIndex);
+            completeness.event(event, lastIndex);
             lastIndex = event.index();
             if (event.process() < 0) {
                 return null;

@@ -245,9 +245,12 @@ public final class ReplicaLogs {
                 throw new MalformedEventException("a log must have start and hw");
             }
             long last = event.records() == first ? start : event.recordOffset(event.records() - 1) + 1;
-            long covered = Math.max(last, end < 0 ? highWatermark : end);
-            event.logs.endLog(
-                    partition, logStart, start, covered, end >= 0, Math.min(highWatermark, covered), event.records());
+            if (end >= 0 && Math.max(highWatermark, last) > end) {
+                throw new MalformedEventException("the start, the records and the hw of a log must not exceed its end "
+                        + end + ", found " + Math.max(highWatermark, last));
+            }
+            long covered = end < 0 ? Math.max(last, highWatermark) : end;
+            event.logs.endLog(partition, logStart, start, covered, end >= 0, highWatermark, event.records());
         }
 
         private void records(JsonParser parser, Event event, int first) {

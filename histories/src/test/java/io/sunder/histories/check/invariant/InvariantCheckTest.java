@@ -134,6 +134,8 @@ class InvariantCheckTest extends TracedRun {
         trace.truncate("it is full");
         assertLost("the trace ends at 0.0 s: it is full", verdict());
 
+        headerFields = "\"allow-missing-evidence\":true,";
+        assertNotChecked("it is full", verdict());
         headerFields = "\"expect\":{\"allow-lost-evidence\":true},";
         assertNotChecked("it is full", verdict());
     }
@@ -266,7 +268,7 @@ class InvariantCheckTest extends TracedRun {
         GuaranteeResult replication = verdict.guarantees().of(Guarantee.REPLICATION);
         assertEquals(Status.UNDECIDED, replication.status());
         assertTrue(replication.summary().contains(reason), replication::summary);
-        assertTrue(verdict.unknown().stream().anyMatch(one -> one.kind() == UnknownReason.Kind.EVIDENCE_LOST));
+        assertTrue(verdict.unknown().stream().anyMatch(one -> one.kind() == UnknownReason.Kind.EVIDENCE_MISSING));
     }
 
     private static void assertNotChecked(String reason, Verdict verdict) {

@@ -2,11 +2,13 @@ package io.sunder.histories.check.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.histories.Histories;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.TraceBuilder;
@@ -131,7 +133,8 @@ class TraceBindingTest extends TracedRun {
         HistoryCheck.CheckedHistory checked = HistoryCheck.examine(historyFile);
         assertThat(checked.verdict().outcome()).isEqualTo(Outcome.UNKNOWN);
         assertThat(checked.verdict().unknown())
-                .filteredOn(found -> found.kind() == UnknownReason.Kind.TRACE_UNUSABLE)
+                .filteredOn(found -> found.kind() == UnknownReason.Kind.EVIDENCE_MISSING)
+                .filteredOn(found -> found.guarantees().equals(List.of(Guarantee.REPLICATION)))
                 .singleElement()
                 .asString()
                 .contains(reason);
@@ -139,14 +142,15 @@ class TraceBindingTest extends TracedRun {
     }
 
     @Test
-    void withoutItsTraceARunIsNotCheckedForReplication() throws IOException {
+    void withoutItsTraceARunIsUnknownUnlessThatIsWaived() throws IOException {
         truncateCommittedRecords();
         record();
         assertThat(outcome()).isEqualTo(Outcome.INVALID);
 
         Files.delete(traceFile);
 
-        Verdict verdict = HistoryCheck.check(historyFile);
+        assertUnusable("is not next to the history");
+        Verdict verdict = Histories.check(historyFile, Requirements.DEFAULT.allowingMissingEvidence(true));
         assertThat(verdict.outcome()).isEqualTo(Outcome.VALID);
         assertThat(verdict.guarantees().of(Guarantee.REPLICATION).status()).isEqualTo(Status.NOT_CHECKED);
     }
@@ -191,7 +195,7 @@ class TraceBindingTest extends TracedRun {
 
         assertThat(HistoryCheck.check(historyFile).unknown())
                 .map(UnknownReason::kind)
-                .containsExactly(UnknownReason.Kind.HISTORY_TRUNCATED);
+                .containsExactly(UnknownReason.Kind.EVIDENCE_MISSING);
 
         truncateCommittedRecords();
         writeTrace(THIS_RUN, true);
@@ -226,7 +230,7 @@ class TraceBindingTest extends TracedRun {
         Files.write(traceFile, new byte[0]);
         assertThat(HistoryCheck.check(historyFile).unknown())
                 .map(UnknownReason::kind)
-                .containsExactly(UnknownReason.Kind.HISTORY_TRUNCATED, UnknownReason.Kind.EVIDENCE_LOST);
+                .containsExactly(UnknownReason.Kind.EVIDENCE_MISSING, UnknownReason.Kind.EVIDENCE_MISSING);
     }
 
     @ParameterizedTest

@@ -118,8 +118,10 @@ class EventJsonTest {
     }
 
     @Test
-    void anUnknownNoteIsNoEventAndAnUnknownPhaseNoFault() {
-        assertEquals(Optional.empty(), read("new", "{'id':'new','phase':'note'}"));
+    void anUnknownNoteIsMissingEvidenceAndAnUnknownPhaseNoFault() {
+        assertEquals(
+                MissingEvidence.class,
+                read("new", "{'id':'new','phase':'note'}").orElseThrow().getClass());
         assertEquals(Optional.of(new NemesisEvent.Unpaired("kill")), read("kill", "{'id':'f','phase':'start'}"));
         assertEquals(Optional.of(new NemesisEvent.Unpaired("kill")), read("kill", "{'phase':'begin'}"));
     }

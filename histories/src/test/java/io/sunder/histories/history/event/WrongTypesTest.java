@@ -92,7 +92,7 @@ class WrongTypesTest {
         Path recorded = file(json(HEADER) + "\n" + row);
         Verdict verdict = HistoryCheck.check(recorded);
         assertTrue(
-                verdict.unknownMessages().stream().anyMatch(reason -> reason.endsWith("has no as-of")),
+                verdict.unknownMessages().stream().anyMatch(reason -> reason.contains("has no as-of")),
                 verdict.toJson());
     }
 

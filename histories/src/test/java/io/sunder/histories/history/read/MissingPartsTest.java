@@ -3,6 +3,7 @@ package io.sunder.histories.history.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.histories.history.Compression;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A history that lacks a part is never read without a warning. */
+/** A history that lacks a part is never read without missing evidence. */
 class MissingPartsTest {
     private static final String HEADER = "{\"format\":\"sunder-history/1\"}\n";
 
@@ -35,8 +36,8 @@ class MissingPartsTest {
                 .collect(Collectors.joining());
     }
 
-    /** Returns the warnings, which must be the same for a direct read and for a packed one. */
-    private List<String> warnings(byte[]... parts) throws IOException, InterruptedException {
+    /** Returns why evidence is missing, which must be the same for a direct read and for a packed one. */
+    private List<String> missing(byte[]... parts) throws IOException, InterruptedException {
         Path file = folder.resolve("history");
         try (OutputStream out = Files.newOutputStream(file)) {
             for (byte[] part : parts) {
@@ -44,16 +45,16 @@ class MissingPartsTest {
             }
         }
         HistoryVisitor ignoring = new HistoryVisitor() {};
-        List<String> warnings = HistoryReader.read(file, new PartitionIds(), new ValueIds(), ignoring)
-                .warnings();
+        List<MissingEvidence> missing = HistoryReader.read(file, new PartitionIds(), new ValueIds(), ignoring)
+                .missing();
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         HistoryPacker.PackedPiece piece = HistoryPacker.pack(HistorySource.of(file), "packed", packed);
         assertEquals(
-                warnings,
+                missing,
                 new PackedHistory(new PartitionIds(), new ValueIds(), partition -> true, Set.of())
                         .replay(List.of(piece), name -> new ByteArrayInputStream(packed.toByteArray()), ignoring)
-                        .warnings());
-        return warnings;
+                        .missing());
+        return missing.stream().map(MissingEvidence::why).toList();
     }
 
     private static byte[] plain(String text) {
@@ -71,17 +72,16 @@ class MissingPartsTest {
     @Test
     void gapsInTheIndexAreCounted() throws Exception {
         assertEquals(
-                List.of("index has 2 gap(s): 5 event(s) are missing, starting with event 2; the verdict covers only the"
-                        + " events that are present"),
-                warnings(plain(HEADER + events(0, 1, 4, 8))));
-        assertEquals(1, warnings(plain(events(700, 701))).size(), "the first part is missing");
-        assertEquals(List.of(), warnings(plain(events(1, 2, 3))));
+                List.of("the indexes skip 5 event(s), starting with event 2"),
+                missing(plain(HEADER + events(0, 1, 4, 8))));
+        assertEquals(1, missing(plain(events(700, 701))).size(), "the first part is missing");
+        assertEquals(List.of(), missing(plain(events(1, 2, 3))));
     }
 
     @Test
     void aSliceHasGapsOnPurpose() throws Exception {
-        assertEquals(List.of(), warnings(plain(HEADER.replace("}", ",\"slice\":{}}") + events(3, 9))));
-        assertEquals(List.of(), warnings(plain(events(3).replace("}", ",\"slice\":{}}") + events(9))));
+        assertEquals(List.of(), missing(plain(HEADER.replace("}", ",\"slice\":{}}") + events(3, 9))));
+        assertEquals(List.of(), missing(plain(events(3).replace("}", ",\"slice\":{}}") + events(9))));
     }
 
     @ParameterizedTest
@@ -91,8 +91,8 @@ class MissingPartsTest {
         List<String> expected =
                 List.of("data after the last gzip member was ignored; read up to line 2, the last complete one");
 
-        assertEquals(expected, warnings(gzip(events(0, 1)), garbage));
-        assertEquals(expected, warnings(gzip(events(0)), gzip(events(1)), garbage, gzip(events(2))));
+        assertEquals(expected, missing(gzip(events(0, 1)), garbage));
+        assertEquals(expected, missing(gzip(events(0)), gzip(events(1)), garbage, gzip(events(2))));
     }
 
     @ParameterizedTest
@@ -100,6 +100,6 @@ class MissingPartsTest {
     void consecutiveGzipMembersAreOneHistory(int count) throws Exception {
         String first = events(LongStream.range(0, count).toArray());
 
-        assertEquals(List.of(), warnings(gzip(first), gzip(""), gzip(events(count))));
+        assertEquals(List.of(), missing(gzip(first), gzip(""), gzip(events(count))));
     }
 }

@@ -51,7 +51,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "  sunder check latest --verbose",
             "  sunder check latest --require contract",
             "  sunder check --json *.jsonl | jq .verdict",
-            "  ssh ci cat history.jsonl.zst | sunder check -   # without the trace",
+            "  ssh ci cat history.jsonl.zst | sunder check - --allow-missing-evidence   # without the trace",
             "",
             "Exit code: the most severe of all files; 0 valid, 1 invalid, 2 unknown, 254 unreadable."
         })
@@ -59,8 +59,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
-            description =
-                    "History files, or runs, such as latest; - is standard input, which has no trace, so no replication invariants are checked.")
+            description = "History files, or runs, such as latest; - is standard input, which has no trace.")
     private List<String> histories = new ArrayList<>();
 
     @Mixin

@@ -69,7 +69,7 @@ public final class ReportCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "The file to write (default: report.html in the run directory, or HISTORY.html; for logs alone, broker-logs.html; with --require or --contract, HISTORY.require.html).")
+                    "The file to write (default: report.html in the run directory, or HISTORY.html; for logs alone, broker-logs.html; with --require, --contract or --allow-missing-evidence, HISTORY.require.html).")
     private Optional<Path> output = Optional.empty();
 
     @Mixin
@@ -92,7 +92,8 @@ public final class ReportCommand implements Callable<Integer> {
     private int reportLogs(List<Path> files) {
         Path target = output.orElse(Path.of("broker-logs.html"));
         if (!requirements.requirements().equals(Requirements.DEFAULT)) {
-            throw new UsageException("--require and --contract need a history, but " + name + " is a broker's log");
+            throw new UsageException("--require, --contract and --allow-missing-evidence need a history, but " + name
+                    + " is a broker's log");
         } else if (Files.isRegularFile(target) && files.stream().anyMatch(file -> isSameFile(file, target))) {
             throw new UsageException(target + " is one of the logs; choose another file with -o");
         }

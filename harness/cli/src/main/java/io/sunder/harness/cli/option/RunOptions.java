@@ -118,6 +118,10 @@ public final class RunOptions {
                 .setIfGiven("--nemesis-interval", nemesisInterval, "nemesis", "interval")
                 .require("--require", required.written())
                 .assume("--contract", required.assumed())
+                .setIfGiven(
+                        "--" + Requirements.WAIVER,
+                        Optional.of(true).filter(given -> required.allowsMissingEvidence()),
+                        Requirements.WAIVER)
                 .setIfGiven("--seed", seed, "seed");
     }
 

@@ -140,8 +140,15 @@ public final class SharedOptions {
                         "A setting that the checks assume, such as acks=all or min.insync.replicas=2; separated by commas.")
         private List<NameValue> settings = new ArrayList<>();
 
+        @Option(
+                names = "--" + Requirements.WAIVER,
+                description =
+                        "Accept evidence that is absent, cut or guessed, such as a history without its trace. The first line then says so.")
+        private boolean allowMissingEvidence;
+
         public Requirements requirements() {
-            return UsageException.wrapInvalid(() -> Requirements.parse(words, NameValue.map(settings)));
+            return UsageException.wrapInvalid(() -> Requirements.parse(words, NameValue.map(settings)))
+                    .allowingMissingEvidence(allowMissingEvidence);
         }
     }
 }

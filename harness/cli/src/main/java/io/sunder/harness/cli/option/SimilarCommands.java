@@ -1,6 +1,6 @@
 package io.sunder.harness.cli.option;
 
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

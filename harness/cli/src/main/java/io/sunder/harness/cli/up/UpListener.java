@@ -102,7 +102,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                         limits.maxUnavailable(),
                         limits.maxSendLatency(),
                         limits.traceMb(),
-                        limits.allowLostEvidence()));
+                        limits.allowMissingEvidence()));
     }
 
     private static String copyName(String topic) {

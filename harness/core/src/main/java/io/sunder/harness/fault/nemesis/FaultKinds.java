@@ -14,7 +14,7 @@ import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.PauseFault;
 import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

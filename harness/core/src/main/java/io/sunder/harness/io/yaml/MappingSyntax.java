@@ -1,6 +1,7 @@
 package io.sunder.harness.io.yaml;
 
 import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.histories.history.Suggestion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.sunder.harness.io.yaml;
 
+import io.sunder.histories.history.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.io.yaml;
 
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.histories.history.Suggestion;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

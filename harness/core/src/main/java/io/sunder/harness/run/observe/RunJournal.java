@@ -9,6 +9,7 @@ import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.ExitCause;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NodeEvent;
@@ -217,7 +218,7 @@ public final class RunJournal implements AutoCloseable {
     synchronized void lostEvidence(String problem) {
         if (!closed && losses.add(problem)) {
             console.note(problem);
-            note(NoteKind.EVIDENCE_LOST, List.of(problem));
+            recorder.record(MissingEvidence.ofObserver(problem));
         }
     }
 
@@ -248,6 +249,9 @@ public final class RunJournal implements AutoCloseable {
     public synchronized void close() {
         if (recorder.failure().isEmpty()) {
             flushStates();
+            if (!closed && header.expectations().end()) {
+                recorder.record(NemesisEvent.END);
+            }
         }
         closed = true;
         recorder.close();

@@ -58,7 +58,8 @@ public final class RunHeader {
                 scenario.seed(),
                 scenario.target(),
                 common,
-                scenario.requirements(),
+                scenario.requirements()
+                        .allowingMissingEvidence(scenario.limits().allowMissingEvidence()),
                 contracts.topics().stream()
                         .map(topic -> new HeaderTopic(
                                 topic.name(),
@@ -71,7 +72,7 @@ public final class RunHeader {
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario))
                         .requesting(load(scenario.workload()))
-                        .allowingLostEvidence(scenario.limits().allowLostEvidence()),
+                        .withEnd(),
                 Optional.empty(),
                 Optional.of(provenance));
         return scenario.workload()

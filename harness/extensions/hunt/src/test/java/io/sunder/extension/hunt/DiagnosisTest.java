@@ -62,7 +62,7 @@ class DiagnosisTest {
     @Test
     void anEpisodeThatLostItsEvidenceIsUnknownEvenWithAKnownBug() {
         for (RunResult run : List.of(known(), withoutViolation())) {
-            Diagnosis diagnosis = diagnose(run, UnknownReason.Kind.EVIDENCE_LOST);
+            Diagnosis diagnosis = diagnose(run, UnknownReason.Kind.EVIDENCE_MISSING);
 
             assertThat(diagnosis.isVacuous()).isFalse();
             assertEquals(Result.UNKNOWN, diagnosis.result().result());

@@ -194,7 +194,7 @@ class EpisodeGeneratorTest {
             assertThat(generator
                             .scenario(generator.draw(1, draws), "t", 1)
                             .limits()
-                            .allowLostEvidence())
+                            .allowMissingEvidence())
                     .isEqualTo(choice.excluded().isEmpty());
         }
     }

@@ -4,7 +4,7 @@ import io.sunder.extension.hunt.template.FaultTemplate;
 import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.extension.hunt.template.ScenarioTemplates;
 import io.sunder.harness.error.UsageException;
-import io.sunder.harness.io.yaml.Suggestion;
+import io.sunder.histories.history.Suggestion;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.sunder.harness.io.yaml;
+package io.sunder.histories.history;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ public final class Suggestion {
     }
 
     /** Returns text such as {@code a, b or c}. */
-    static String listed(List<String> names, String conjunction) {
+    public static String listed(List<String> names, String conjunction) {
         int last = names.size() - 1;
         return last == 0
                 ? names.get(0)
