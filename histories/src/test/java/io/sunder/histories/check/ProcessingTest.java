@@ -19,6 +19,36 @@ class ProcessingTest extends HistoryCases {
     }
 
     @Test
+    void oneElectionExcusesOneRepetition() {
+        String first = "observer: __consumer_offsets-0 2 epoch=1 isr=2\n";
+        String second = "observer: __consumer_offsets-0 3 epoch=2 isr=3\n";
+        String history = """
+                header unclean-leader-election=true min-insync-replicas=1
+                observer: __consumer_offsets-0 1 epoch=0 isr=1
+                observer: __consumer_offsets-1 1 epoch=0 isr=1
+                observer: a 1 epoch=0 isr=1
+                1: send a 10 @ 0
+                2: begin poll | b 20
+                3: begin poll | b 21
+                4: begin poll | b 22
+                %s
+                2: commit poll a 0=10 | b 20 @ 0 consumed a=0..1
+                3: commit poll a 0=10 | b 21 @ 2 consumed a=0..1
+                4: commit poll a 0=10 | b 22 @ 4 consumed a=0..1
+                observer: a 1 epoch=0 isr=1
+                9: end a=1
+                9: assign-beginning a
+                9: read a 0=10
+                """ + output("0=20 2=21 4=22");
+
+        expectViolations(1, AnomalyKind.TWICE_PROCESSED, history.formatted(first));
+        expect("valid twice-processed/allowed*2", history.formatted(first + second));
+        // The group's commits are in one of the two logs.
+        expectViolations(
+                1, AnomalyKind.TWICE_PROCESSED, history.formatted(first + first.replace("offsets-0", "offsets-1")));
+    }
+
+    @Test
     void aGroupWhosePositionWasTruncatedMayProcessTheLogAgain() {
         String history = """
                 header unclean-leader-election=true

@@ -84,6 +84,23 @@ class RulesOnSendsTest extends RuleTest {
     }
 
     @Test
+    void anAbandonedRecordExcusesOneFurtherCopy() {
+        String history = """
+                1: send a 10 by 7
+                4: send a 12 by 7
+                2: send a 11 by 7
+                1: info
+                4: %s
+                2: ok 4
+                3: end a=5
+                3: assign-beginning a
+                3: read a 0=10 1=12 2=11 3=11 4=11
+                """;
+        expect("invalid duplicate/violation*1", history.formatted("ok 1"));
+        expect("valid duplicate/allowed*1", history.formatted("info"));
+    }
+
+    @Test
     void rule08SendsInFlightAfterAnAbandonedRecordMayBeDuplicated() {
         String read = """
                 3: end a=3

@@ -48,7 +48,7 @@ final class CoordinatorState {
                         ? commits.expiry(fetch.committed().existedEvent(), fetch.event())
                         : partition
                                 .positions()
-                                .ofPosition(fetch.committed().acknowledged(), commitEvent, fetch.event()));
+                                .ofMember(progress, fetch.committed().acknowledged(), commitEvent, fetch.event()));
         report.add(partition.anomaly(
                 AnomalyKind.LOST_COMMIT, ruling, fetch.offset(), Records.NONE, () -> text, commitEvent, fetch.event()));
     }

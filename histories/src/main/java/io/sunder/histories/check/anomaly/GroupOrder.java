@@ -152,7 +152,8 @@ public final class GroupOrder {
                         ? partition.rules().commits().expiry(commit.existedEvent(), move.event())
                         : Ruling.FORBIDDEN)
                 .or(() -> lostPosition(commit.acknowledged(), commit.event(), move))
-                .or(() -> lostPosition(move.from(), move.fromEvent(), move));
+                .or(() ->
+                        move.to() < move.from() ? lostPosition(move.from(), move.fromEvent(), move) : Ruling.FORBIDDEN);
     }
 
     /** A client library may have committed any offset that its member reached after the truncation. */
@@ -300,7 +301,7 @@ public final class GroupOrder {
                                 row,
                                 () -> partition.contract().resetsToEarliest()
                                         ? partition.resetInDiscardedLog(row, positionEvent, move.event())
-                                        : partition.positions().ofPosition(from, positionEvent, move.event()),
+                                        : partition.positions().ofMember(progress, from, positionEvent, move.event()),
                                 move.to(),
                                 absence(move))
                         .or(() -> reset));

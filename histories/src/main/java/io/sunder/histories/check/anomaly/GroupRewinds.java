@@ -30,7 +30,7 @@ final class GroupRewinds {
                 || partition.index().hasTransactions()
                 || (move.movable() && !progress.group().rebalancesRecorded());
         return partition.rewind(
-                partition.positions().ofPosition(position, positionEvent, move.event()),
+                partition.positions().ofMember(progress, position, positionEvent, move.event()),
                 new Rewind(position, positionEvent, move.to(), row, move.event(), anywhere));
     }
 

@@ -178,6 +178,7 @@ public final class Processing {
         List<Consumption> committed = sorted(partition, progress, Outcome.COMMITTED);
         long reached = committed.isEmpty() ? Event.UNKNOWN_OFFSET : start(partition, progress, committed.get(0));
         long reachedAfterEvent = EventIndex.NONE;
+        long reachedEvent = EventIndex.NEVER;
         for (Consumption consumption : committed) {
             if (consumption.declared()) {
                 if (reached != Event.UNKNOWN_OFFSET && consumption.from() > reached) {
@@ -185,9 +186,9 @@ public final class Processing {
                     long afterEvent = reachedAfterEvent;
                     long detectedEvent = history.transactions().completed(consumption.transaction());
                     long skippedUntilOffset = progress.maxNonTransactionalCommit(detectedEvent);
-                    Ruling reset = partition
-                            .positions()
-                            .ofPosition(position, detectedEvent, detectedEvent)
+                    Ruling reset = (reachedEvent == EventIndex.NEVER
+                                    ? partition.positions().ofPosition(position, detectedEvent, detectedEvent)
+                                    : partition.positions().ofMember(progress, position, reachedEvent, detectedEvent))
                             .or(() -> partition.resetToEnd(position, consumption.from(), afterEvent, detectedEvent));
                     partition
                             .strictest(
@@ -200,7 +201,10 @@ public final class Processing {
                                     r -> partition.skip(r, () -> reset, consumption.from(), Absence.by(detectedEvent)))
                             .ifPresent(record -> lost(partition, report, progress, consumption, record));
                 }
-                reached = Math.max(reached, consumption.to());
+                if (consumption.to() >= reached) {
+                    reached = consumption.to();
+                    reachedEvent = history.transactions().completed(consumption.transaction());
+                }
                 reachedAfterEvent = history.transactions().invoked(consumption.transaction());
             }
         }

@@ -5,7 +5,9 @@ import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.GroupProgress.Consumption;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
+import io.sunder.histories.check.rule.CommittedOffsets;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.rule.UsedElections;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import java.util.TreeMap;
 /**
  * Detects {@code twice-processed}. To repeat a record, a group must have gone back since it last committed an offset
  * beyond that record. So a lost commit, a reset or a deliberate rewind accounts for a repetition only if it follows
- * that commit.
+ * that commit, and one election accounts for one repetition.
  */
 final class RepeatedProcessing {
     private final Report report;
@@ -30,6 +32,8 @@ final class RepeatedProcessing {
 
     /** By end offset, the consumptions that no later one has reached. A lower key has a later consumption. */
     private final NavigableMap<Long, Consumption> lastReached = new TreeMap<>();
+
+    private final UsedElections used = new UsedElections();
 
     private RepeatedProcessing(PartitionCheck partition, Report report, GroupProgress progress) {
         this.report = report;
@@ -59,7 +63,7 @@ final class RepeatedProcessing {
                     ? Records.NONE
                     : records.firstBetween(fromOffset, lastConsumed.higherKey(fromOffset), records::wasRead);
             if (row != Records.NONE) {
-                checkRepetition(earlier.get(), later, row);
+                checkRepetition(earlier.get(), later, row, lastConsumed.higherKey(fromOffset));
             }
         });
         overlaps.clear();
@@ -68,7 +72,7 @@ final class RepeatedProcessing {
         lastReached.put(later.to(), later);
     }
 
-    private void checkRepetition(Consumption earlier, Consumption later, int row) {
+    private void checkRepetition(Consumption earlier, Consumption later, int row, long toOffset) {
         long offset = partition.records().offset(row);
         Consumption lastBeyond = lastReached.higherEntry(offset).getValue();
         // A concurrent transaction may have continued where the later one ended.
@@ -76,23 +80,28 @@ final class RepeatedProcessing {
         // Of two concurrent transactions, either may have written its offsets first.
         long writtenEvent = Math.min(invoked(previous), invoked(later));
         if (progress.minNonTransactionalCommit(writtenEvent, completed(later)) > offset) {
-            report(earlier, later, row, rule(previous, writtenEvent, offset, completed(later)));
+            report(earlier, later, row, rule(previous, later, writtenEvent, offset, toOffset));
         }
     }
 
     /** The commit was lost or has expired, or the input was truncated and the group went back (KIP-320). */
-    private Ruling rule(Consumption previous, long writtenEvent, long offset, long detectedEvent) {
+    private Ruling rule(Consumption previous, Consumption later, long writtenEvent, long offset, long toOffset) {
         long committedEvent = completed(previous);
-        return partition
-                .rules()
-                .commits()
-                .loss(writtenEvent, committedEvent, detectedEvent)
-                .or(() -> partition.rules().commits().expiry(writtenEvent, detectedEvent))
-                .or(() -> previous.polled()
-                        ? partition.positions().ofReceivedPosition(previous.to(), committedEvent, detectedEvent)
-                        : partition.positions().ofPosition(previous.to(), committedEvent, detectedEvent))
+        long detectedEvent = completed(later);
+        CommittedOffsets commits = partition.rules().commits();
+        Ruling truncated = partition
+                .positions()
+                .ofMember(progress, previous.to(), committedEvent, detectedEvent)
                 .or(() -> new GroupRewinds(partition, progress)
                         .after(previous.to(), committedEvent, offset, detectedEvent));
+        return used.use(commits.losses(writtenEvent, committedEvent, detectedEvent), offset, toOffset)
+                .or(() -> commits.expiry(writtenEvent, detectedEvent))
+                .or(() -> truncated.and(() -> {
+                    Ruling unused = used.use(partition.positions().truncationsUntil(detectedEvent), offset, toOffset);
+                    // A group that has committed a position in the discarded log again, from a deposed leader, goes
+                    // back again.
+                    return committedEvent < invoked(later) ? truncated : unused;
+                }));
     }
 
     private long invoked(Consumption consumption) {

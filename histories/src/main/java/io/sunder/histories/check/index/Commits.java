@@ -40,10 +40,15 @@ public final class Commits {
     private final List<Commit> candidates = new ArrayList<>();
 
     private final List<FloorSnapshot> snapshots = new ArrayList<>();
+    private final MemberPolls polls;
     private Optional<Commit> newest = Optional.empty();
     private long highest = -1;
     private long existedEvent = -1;
     private long writtenEvent = -1;
+
+    Commits(MemberPolls polls) {
+        this.polls = polls;
+    }
 
     void invoked(long process, long offset, long event) {
         candidates.add(new Commit(process, offset, event, OPEN, false));
@@ -55,6 +60,7 @@ public final class Commits {
     void acknowledged(long process, long offset, long invokedAt, long event) {
         existedEvent = event;
         writtenEvent = invokedAt;
+        polls.committed(process, event);
         startedAt(process, offset, invokedAt, event);
     }
 

@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
 public final class GroupProgress {
     private final ObservedGroup group;
     private final OffsetRanges received = new OffsetRanges();
-    private final Commits commits = new Commits();
+    private final MemberPolls polls = new MemberPolls();
+    private final Commits commits = new Commits(polls);
     private final List<Move> moves = new ArrayList<>();
     private final List<CommitAhead> commitsAhead = new ArrayList<>();
     private final List<LowFetch> lowFetches = new ArrayList<>(0);
@@ -81,9 +82,9 @@ public final class GroupProgress {
      *
      * @param transaction the transaction's id in {@link Transactions}
      * @param declared true if the transaction declared the range, false if it is inferred from its polls
-     * @param polled whether the transaction's completion lists records that it polled from the partition
+     *
      */
-    public record Consumption(long from, long to, int transaction, boolean declared, boolean polled) {}
+    public record Consumption(long from, long to, int transaction, boolean declared) {}
 
     /**
      * The commits outside transactions that completed between two consumptions, and may have taken effect.
@@ -121,6 +122,10 @@ public final class GroupProgress {
     /** Returns the offsets that any member received. */
     public OffsetRanges received() {
         return received;
+    }
+
+    public MemberPolls polls() {
+        return polls;
     }
 
     public Commits commits() {
@@ -203,6 +208,9 @@ public final class GroupProgress {
 
     /** Records that a member received the event's records from {@code first} (inclusive) to {@code end} (exclusive). */
     void received(Event event, int first, int end) {
+        if (first < end) {
+            polls.polled(event.process(), event.recordOffset(first), event.index());
+        }
         int from = first;
         for (int i = first; i < end; i++) {
             if (i + 1 == end || event.recordOffset(i + 1) != event.recordOffset(i) + 1) {

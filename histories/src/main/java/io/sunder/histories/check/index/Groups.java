@@ -297,8 +297,11 @@ public final class Groups {
         for (int range = 0; range < event.ranges(); range++) {
             GroupProgress progress = progress(group, event.rangePartition(range));
             long end = event.rangeEnd(range);
-            boolean polled = hasPolled(event, event.rangePartition(range));
-            progress.consumptions().add(new Consumption(event.rangeStart(range), end, transaction, true, polled));
+
+            if (hasPolled(event, event.rangePartition(range))) {
+                progress.polls().polled(event.process(), event.rangeStart(range), event.index());
+            }
+            progress.consumptions().add(new Consumption(event.rangeStart(range), end, transaction, true));
             if (event.type() == EventType.OK) {
                 progress.commits().acknowledged(event.process(), end, operation.invokeIndex(), event.index());
             } else if (event.type() == EventType.INFO) {
@@ -320,9 +323,9 @@ public final class Groups {
         if (first < end && event.type() != EventType.FAIL && event.recordOffset(first) != Event.UNKNOWN_OFFSET) {
             long from = event.recordOffset(first);
             long to = event.recordOffset(end - 1) + 1;
-            progress(group, event.groupPartition(polled))
-                    .consumptions()
-                    .add(new Consumption(from, to, transaction, false, true));
+            GroupProgress progress = progress(group, event.groupPartition(polled));
+            progress.polls().polled(event.process(), from, event.index());
+            progress.consumptions().add(new Consumption(from, to, transaction, false));
         }
     }
 

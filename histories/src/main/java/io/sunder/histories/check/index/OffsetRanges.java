@@ -61,6 +61,12 @@ public final class OffsetRanges {
         return !before.isEmpty() && before.get(before.lastLongKey()) >= to;
     }
 
+    /** Returns whether the set contains any offset from {@code from} (inclusive) to {@code to} (exclusive). */
+    public boolean overlaps(long from, long to) {
+        var before = ends.headMap(to);
+        return !before.isEmpty() && before.get(before.lastLongKey()) > from;
+    }
+
     /** Returns the lowest offset from the given one on that the set does not contain. */
     public long firstAbsentFrom(long offset) {
         var before = ends.headMap(offset + 1);

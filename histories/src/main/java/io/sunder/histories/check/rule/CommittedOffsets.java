@@ -3,6 +3,7 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.timeline.EventIndex;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic.
@@ -26,8 +27,14 @@ public final class CommittedOffsets {
      * @param detectedEvent index of the event that reveals the loss
      */
     public Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
-        return RequestedDeletions.ofGroupState(partition, committedEvent, detectedEvent)
-                .or(() -> InternalTopic.consumerOffsets(partition).loss(writtenEvent, committedEvent, detectedEvent));
+        return Ruling.anyOf(losses(writtenEvent, committedEvent, detectedEvent));
+    }
+
+    /** Returns a ruling for each event that can have lost a commit; see {@link #loss}. */
+    public Stream<Ruling> losses(long writtenEvent, long committedEvent, long detectedEvent) {
+        return Stream.concat(
+                Stream.of(RequestedDeletions.ofGroupState(partition, committedEvent, detectedEvent)),
+                InternalTopic.consumerOffsets(partition).losses(writtenEvent, committedEvent, detectedEvent));
     }
 
     /**

@@ -43,10 +43,15 @@ final class InternalTopic {
      * @param detectedEvent index of the event that reveals the loss
      */
     Ruling loss(long writtenEvent, long committedEvent, long detectedEvent) {
-        return Ruling.anyOf(timelines()
+        return Ruling.anyOf(losses(writtenEvent, committedEvent, detectedEvent));
+    }
+
+    /** Returns the ruling of each election that can have lost a record; see {@link #loss}. */
+    Stream<Ruling> losses(long writtenEvent, long committedEvent, long detectedEvent) {
+        return timelines()
                 .flatMap(timeline -> losses(timeline, writtenEvent, detectedEvent))
                 .filter(loss -> committedEvent >= loss.inSyncUntilEvent())
-                .map(LossyElections.Loss::ruling));
+                .map(LossyElections.Loss::ruling);
     }
 
     /** Rules on a read that misses a record: a later leader may have committed it, and a deposed one responded. */

@@ -1,14 +1,20 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.Gaps;
+import io.sunder.histories.check.index.GroupProgress;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.CleanupPolicy;
+import io.sunder.histories.history.read.Event;
+import it.unimi.dsi.fastutil.ints.IntList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Rules on consumers whose position a truncation has removed. Such a consumer goes back to where the logs diverge
@@ -46,9 +52,13 @@ public final class Positions {
         return ofPosition(position, positionEvent, polled ? positionEvent : EventIndex.NONE, detectedEvent);
     }
 
-    /** Rules on a position whose last record the event {@code pollEvent} lists; see {@link #ofPosition}. */
-    public Ruling ofReceivedPosition(long position, long pollEvent, long detectedEvent) {
-        return ofPosition(position, pollEvent, pollEvent, detectedEvent);
+    /** Rules on a position of a group's member, in the log in which it was reached; see {@link #ofPosition}. */
+    public Ruling ofMember(GroupProgress group, long position, long positionEvent, long detectedEvent) {
+        long pollEvent =
+                truncations.lossy().isEmpty() ? EventIndex.NONE : group.polls().lastBelow(position, positionEvent);
+        return pollEvent == EventIndex.NONE
+                ? ofPosition(position, positionEvent, detectedEvent)
+                : ofPosition(position, positionEvent, pollEvent, detectedEvent);
     }
 
     /** Rules on the position at which the poll {@code pollEvent} left a consumer; see {@link #ofPosition}. */
@@ -56,28 +66,52 @@ public final class Positions {
         boolean startedInNewLog = truncations.lossy().stream()
                 .allMatch(truncation ->
                         partition.history().fetchedAfterEvent(process, pollEvent) > truncation.readableUntilEvent());
-        return startedInNewLog ? Ruling.FORBIDDEN : ofReceivedPosition(position, pollEvent, detectedEvent);
+        return startedInNewLog ? Ruling.FORBIDDEN : ofPosition(position, pollEvent, pollEvent, detectedEvent);
     }
 
-    private Ruling ofPosition(long position, long positionEvent, long readSinceEvent, long detectedEvent) {
+    /** {@code pollEvent} returned the last record below the position; it is {@link EventIndex#NONE} if unknown. */
+    private Ruling ofPosition(long position, long positionEvent, long pollEvent, long detectedEvent) {
         if (position <= 0 || truncations.lossy().isEmpty()) {
             return Ruling.FORBIDDEN;
         }
-        int[] rows = records.rowsAt(position - 1)
-                .intStream()
-                .filter(row -> records.wasRead(row)
-                        && records.firstRead(row) <= positionEvent
-                        && records.lastRead(row) >= readSinceEvent)
-                .toArray();
+        long receivedEvent = pollEvent == EventIndex.NONE ? positionEvent : pollEvent;
+        IntPredicate received = row ->
+                records.wasRead(row) && records.firstRead(row) <= receivedEvent && records.lastRead(row) >= pollEvent;
+        int[] rows = records.rowsAt(position - 1).intStream().filter(received).toArray();
         Ruling ofRecords = Ruling.anyOf(Arrays.stream(rows).mapToObj(row -> losses.ofRecord(row, detectedEvent)));
         // The consumer may also have passed markers and aborted records.
         return ofRecords.or(() -> rows.length == 0 || partition.index().hasTransactions()
                 ? losses.ofOffset(
                         rows.length == 0 ? position - 1 : nextVisibleOffset(position) - 1,
-                        losses.sentBelow(position, positionEvent),
+                        pollEvent == EventIndex.NONE
+                                ? losses.sentBelow(position, positionEvent)
+                                : sendOfLast(position, received),
                         positionEvent,
                         detectedEvent)
                 : Ruling.FORBIDDEN);
+    }
+
+    /** Returns an event that preceded the write of the last record below a position that a consumer received. */
+    private long sendOfLast(long position, IntPredicate received) {
+        for (IntList rows = records.rowsBelow(position);
+                !rows.isEmpty();
+                rows = records.rowsBelow(records.offset(rows.getInt(0)))) {
+            OptionalLong sendEvent = rows.intStream()
+                    .filter(received)
+                    .mapToLong(records::invoked)
+                    .min();
+            if (sendEvent.isPresent()) {
+                return sendEvent.getAsLong();
+            }
+        }
+        return EventIndex.NONE;
+    }
+
+    /** Returns the rulings on the truncations until an event that may have moved consumers back, in order. */
+    public Stream<Ruling> truncationsUntil(long event) {
+        return truncations.lossy().stream()
+                .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, EventIndex.NONE, event))
+                .map(Truncation::committed);
     }
 
     /** Returns a bound for the position of a consumer that passed invisible offsets from the given one on. */

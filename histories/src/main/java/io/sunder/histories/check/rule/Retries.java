@@ -3,14 +3,15 @@ package io.sunder.histories.check.rule;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Excuse.AbandonedSend;
 import io.sunder.histories.check.rule.Excuse.Setting;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +42,17 @@ public final class Retries {
     /**
      * Rules on a value that was written twice. Idempotence no longer holds once a producer gives up on a record
      * (Javadoc of {@code KafkaProducer}): it bumps its epoch, and resends the later in-flight records as new ones
-     * (KAFKA-14034).
+     * (KAFKA-14034). It does so once for each such record, so each accounts for one further copy.
      *
      * @param row the value's original row
      * @param detectedEvent index of the event that reveals the second copy
      */
     public Ruling duplicate(int row, long detectedEvent) {
         return (mayRetry(row) ? WITHOUT_IDEMPOTENCE : Ruling.FORBIDDEN)
-                .or(() -> earlierAbandonedSend(row, detectedEvent)
+                .or(() -> earlierAbandonedSends(row, detectedEvent)
+                        .findFirst()
+                        .filter(earlier ->
+                                earlierAbandonedSends(row, EventIndex.NEVER).count() >= survivingCopies(row) - 1)
                         .map(earlier -> Ruling.permitted(new AbandonedSend(
                                 partition.value(earlier).toString(),
                                 partition.history().times().describe(records.completed(earlier)))))
@@ -77,8 +81,12 @@ public final class Retries {
         return records.idempotent(row, partition.contract().idempotence());
     }
 
-    /** Returns an earlier record of the same producer that completed with an error while this record was in flight. */
-    private Optional<Integer> earlierAbandonedSend(int row, long detectedEvent) {
+    private long survivingCopies(int row) {
+        return records.occurrences(row).intStream().filter(partition::survived).count();
+    }
+
+    /** Returns the earlier records of the same producer that completed with an error while this one was in flight. */
+    private Stream<Integer> earlierAbandonedSends(int row, long detectedEvent) {
         long untilEvent = records.completed(row) == Records.NONE
                 ? detectedEvent
                 : Math.min(detectedEvent, records.completed(row));
@@ -90,8 +98,7 @@ public final class Retries {
                 .descendingSet()
                 .stream()
                 .takeWhile(earlier -> records.completed(earlier) > records.invoked(row))
-                .filter(earlier -> records.completed(earlier) < untilEvent)
-                .findFirst();
+                .filter(earlier -> records.completed(earlier) < untilEvent);
     }
 
     /**
