@@ -1,5 +1,8 @@
 package io.sunder.histories;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -11,6 +14,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.sunder.histories.check.finding.Report;
+import io.sunder.histories.verdict.Findings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +113,17 @@ class ArchitectureTest {
     @Test
     void checkClassesHaveNoDependencyCycles() {
         slices().assignedFrom(new TopLevelClasses()).should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** A checker that built its own findings would bypass the requirements. */
+    @Test
+    void onlyTheReportCreatesFindings() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Report.class, Findings.class)
+                .should()
+                .callConstructorWhere(target(owner(type(Findings.class))))
+                .check(CLASSES);
     }
 
     @Test

@@ -154,20 +154,6 @@ public record Findings(
         }
     }
 
-    /** Creates findings whose class is that of the contract. */
-    public Findings(
-            AnomalyKind kind,
-            AnomalyClass anomalyClass,
-            Role role,
-            long count,
-            Map<String, Long> byPartition,
-            Map<String, Long> context,
-            long contextSampleSize,
-            List<AnomalyExample> examples,
-            List<Extent> extents) {
-        this(kind, anomalyClass, role, count, byPartition, context, contextSampleSize, examples, extents, Map.of());
-    }
-
     /** Returns the class that the most severe of these anomalies has if only the contract is required. */
     public AnomalyClass classByContract() {
         return !onlyRequired.isEmpty() && onlyRequired.equals(byPartition) ? AnomalyClass.ALLOWED : anomalyClass;

@@ -163,8 +163,11 @@ class FaultImpactTest {
         sends(10, 20, 10);
 
         assertThat(check("max-send-ms={'p99':5000}").violations())
-                .extracting(Findings::kind)
-                .containsExactly(AnomalyKind.SLOW_SENDS);
+                .singleElement()
+                .satisfies(found -> {
+                    assertThat(found.kind()).isEqualTo(AnomalyKind.SLOW_SENDS);
+                    assertThat(found.extents()).hasSize(1);
+                });
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import io.sunder.histories.check.index.EndOffsets;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.CommittedPrefix.Commitment;
 import io.sunder.histories.check.rule.EndOffsetBounds;
-import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -81,7 +80,7 @@ public final class EndOffsetOrder {
     private void stale(EndOffsets.Response response, EndOffsetBounds.Shortfall shortfall) {
         Ruling regression = regressions.get(response.event());
         boolean reported = regression != null && !shortfall.ruling().isStricterThan(regression);
-        report.add(evidence(AnomalyKind.STALE_END_OFFSET, shortfall.ruling(), response, shortfall.commitment())
+        report.add(stale(shortfall.ruling(), response, shortfall.commitment())
                 .consequenceIf(reported
                         || isConsequence(
                                 shortfall.ruling(),
@@ -89,7 +88,7 @@ public final class EndOffsetOrder {
                                 shortfall.commitment().endOffset())));
     }
 
-    private Anomaly evidence(AnomalyKind kind, Judgement ruling, EndOffsets.Response response, Commitment commitment) {
+    private Anomaly stale(Ruling ruling, EndOffsets.Response response, Commitment commitment) {
         int row = committedRow(partition, commitment, response.endOffset());
         String text = partition.clients().consumer(response.process()) + " received end offset " + response.endOffset()
                 + " of "
@@ -97,7 +96,7 @@ public final class EndOffsetOrder {
                 + describe(partition, commitment, row) + " before the request";
         return partition
                 .anomaly(
-                        kind,
+                        AnomalyKind.STALE_END_OFFSET,
                         ruling,
                         row == Records.NONE ? response.endOffset() : records.offset(row),
                         row,

@@ -90,14 +90,14 @@ final class OffsetConflicts {
                 .filter(rows.subList(0, 2)::contains)
                 .toArray();
         Records.Conflict conflict = new Records.Conflict(offset, pair[0], pair[1], records.firstSeen(pair[1]));
-        report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, ruling, conflict));
+        report.add(inconsistent(ruling, conflict));
     }
 
     /** Examines an offset of which all records but one are reported as lost. */
     private void afterLoss(long offset) {
         unexplainedDivergence(offset)
                 .ifPresentOrElse(
-                        conflict -> report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, Ruling.FORBIDDEN, conflict)),
+                        conflict -> report.add(inconsistent(Ruling.FORBIDDEN, conflict)),
                         () -> conflictWithLostRecord(offset));
     }
 
@@ -133,8 +133,8 @@ final class OffsetConflicts {
                     .intStream()
                     .filter(partition.reportedRecords()::lost)
                     .mapToObj(row -> partition.losses().ofVisibleRecord(row, EventIndex.NEVER)));
-            report.add(evidence(AnomalyKind.INCONSISTENT_OFFSETS, forbidden ? Ruling.FORBIDDEN : loss, conflict)
-                    .consequenceIf(true));
+            report.add(
+                    inconsistent(forbidden ? Ruling.FORBIDDEN : loss, conflict).consequenceIf(true));
         }
     }
 
@@ -142,11 +142,11 @@ final class OffsetConflicts {
         return records.acked(row) || records.ackedWithOffset(row) ? records.completed(row) : Records.NONE;
     }
 
-    private Anomaly evidence(AnomalyKind kind, Judgement ruling, Records.Conflict conflict) {
+    private Anomaly inconsistent(Ruling ruling, Records.Conflict conflict) {
         int a = conflict.row();
         int b = conflict.otherRow();
         return partition.anomaly(
-                kind,
+                AnomalyKind.INCONSISTENT_OFFSETS,
                 ruling,
                 conflict.offset(),
                 a,
@@ -225,17 +225,17 @@ final class OffsetConflicts {
 
     private void readTwice(PartitionIndex.ReadTwice twice) {
         if (twice.ofGroup()) {
-            report.add(evidence(
+            report.add(readTwice(
                     AnomalyKind.REDELIVERY,
                     new Note(Optional.of("a group may redeliver a record after a rebalance")),
                     twice));
         } else {
-            report.add(evidence(
+            report.add(readTwice(
                     AnomalyKind.DUPLICATE, partition.rules().retries().duplicate(twice.row(), twice.event()), twice));
         }
     }
 
-    private Anomaly evidence(AnomalyKind kind, Judgement ruling, PartitionIndex.ReadTwice twice) {
+    private Anomaly readTwice(AnomalyKind kind, Judgement ruling, PartitionIndex.ReadTwice twice) {
         long first = records.firstRead(twice.row());
         String text = "value " + partition.value(twice.row()) + " of " + partition.name() + " was delivered to "
                 + partition.clients().consumer(twice.process()) + " twice (first " + partition.at(first) + ", then "

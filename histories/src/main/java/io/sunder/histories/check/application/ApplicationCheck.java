@@ -1,6 +1,6 @@
 package io.sunder.histories.check.application;
 
-import io.sunder.histories.check.application.ResultFindings.Explanation;
+import io.sunder.histories.check.application.ResultGroups.Explanation;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
@@ -110,7 +110,7 @@ public final class ApplicationCheck {
     }
 
     private void compare(boolean completeTrace, Report report) {
-        ResultFindings findings = new ResultFindings(history);
+        ResultGroups findings = new ResultGroups(history);
         long pending = 0;
         for (int output = 0; output < contract.outputs().size(); output++) {
             pending += compare(output, findings, report);
@@ -120,7 +120,7 @@ public final class ApplicationCheck {
         }
         stall().ifPresent(stall ->
                 findings.add(stall, new Explanation(stall.description(), Optional.empty(), List.of())));
-        findings.findings().forEach(report::add);
+        findings.report(report);
         requireCaughtUp(pending);
         reportAvailability(report);
         // A slice omits evidence, and a cluster that never became ready has a more specific reason.
@@ -131,7 +131,7 @@ public final class ApplicationCheck {
     }
 
     /** Checks the output at a position of the contract, and returns the number of results that may be outstanding. */
-    private long compare(int position, ResultFindings findings, Report report) {
+    private long compare(int position, ResultGroups findings, Report report) {
         Output output = contract.outputs().get(position);
         Optional<List<Recorded<ApplicationResult>>> actual = results(ResultSet.ACTUAL, position);
         Optional<List<ApplicationResult>> expected = expected(position);
@@ -146,7 +146,7 @@ public final class ApplicationCheck {
                 expected.get(),
                 actual.get(),
                 judged(deadLetters, position, expected.get().size()));
-        List<ResultAnomaly> anomalies = new ArrayList<>(comparison.anomalies());
+        List<ResultDifference> anomalies = new ArrayList<>(comparison.anomalies());
         anomalies.addAll(reordered(output, comparison, actual.get(), report));
         if (!anomalies.isEmpty()) {
             InputPlaces places = new InputPlaces(
@@ -154,7 +154,7 @@ public final class ApplicationCheck {
                     resultsOfInputs(ResultSet.ACTUAL, ResultSet.ELSEWHERE).toList());
             ResultExplanations explanations =
                     new ResultExplanations(contract, output, timeline, trace, inputs, places, comparison);
-            for (ResultAnomaly anomaly : anomalies) {
+            for (ResultDifference anomaly : anomalies) {
                 Explanation explanation = explanations.of(anomaly);
                 findings.add(anomaly, explanation);
                 restsOnTimeout |= anomaly.kind() == AnomalyKind.LOST_RESULT
@@ -252,7 +252,7 @@ public final class ApplicationCheck {
     /**
      * A stall is the application's own only if the cluster had recovered, and the machine did not stand still since.
      */
-    private Optional<ResultAnomaly> stall() {
+    private Optional<ResultDifference> stall() {
         boolean healthy = history.faults().notes().recoveryProblems().isEmpty()
                 && history.faults().notes().lastPauseEvent()
                         < history.cluster()
@@ -265,7 +265,7 @@ public final class ApplicationCheck {
         return timeline.catchUp()
                 .map(Recorded::value)
                 .filter(end -> healthy && end.stall().isPresent())
-                .map(end -> new ResultAnomaly(
+                .map(end -> new ResultDifference(
                         AnomalyKind.APPLICATION_STALL,
                         Ruling.FORBIDDEN,
                         Optional.empty(),
@@ -274,7 +274,7 @@ public final class ApplicationCheck {
                         end.problem().orElse("")));
     }
 
-    private List<ResultAnomaly> reordered(
+    private List<ResultDifference> reordered(
             Output output, ResultComparison comparison, List<Recorded<ApplicationResult>> actual, Report report) {
         if (output.compare() == Compare.LATEST) {
             report.untested(Guarantee.ORDER, output.name(), ONLY_LATEST);

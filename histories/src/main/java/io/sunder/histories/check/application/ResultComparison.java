@@ -43,7 +43,7 @@ final class ResultComparison {
     private final boolean comparesContent;
     private final boolean idsNameInputs;
     private final boolean ambiguousInput;
-    private final List<ResultAnomaly> anomalies = new ArrayList<>();
+    private final List<ResultDifference> anomalies = new ArrayList<>();
     private long pending;
 
     ResultComparison(
@@ -83,7 +83,7 @@ final class ResultComparison {
         return actualResults;
     }
 
-    List<ResultAnomaly> anomalies() {
+    List<ResultDifference> anomalies() {
         return anomalies;
     }
 
@@ -202,7 +202,7 @@ final class ResultComparison {
         } else if (wrong.isEmpty() && !found.isEmpty() && deadLetters.objectTo(id)) {
             String description = "the result " + subject(id, input) + " exists, but its input is also a dead letter "
                     + deadLetters.objection();
-            anomalies.add(new ResultAnomaly(
+            anomalies.add(new ResultDifference(
                     AnomalyKind.UNEXPECTED_RESULT, ruling(Optional.empty()), input, found, 1, description));
         }
     }
@@ -240,7 +240,7 @@ final class ResultComparison {
                 .filter(copy -> !copy.value().content().equals(first.content()))
                 .findFirst();
         if (other.isPresent() && output.guarantee() == ProcessingGuarantee.AT_LEAST_ONCE) {
-            anomalies.add(new ResultAnomaly(
+            anomalies.add(new ResultDifference(
                     AnomalyKind.CONFLICTING_RESULT,
                     Ruling.permittedIf(
                             !output.identicalDuplicates(),
@@ -286,7 +286,8 @@ final class ResultComparison {
                 + (deadLetters.all().contains(id)
                         ? " missing: its input is a dead letter " + deadLetters.objection()
                         : " missing, although the application has finished its input");
-        anomalies.add(new ResultAnomaly(AnomalyKind.LOST_RESULT, ruling(doubt), input, List.of(), count, description));
+        anomalies.add(
+                new ResultDifference(AnomalyKind.LOST_RESULT, ruling(doubt), input, List.of(), count, description));
     }
 
     private void duplicated(
@@ -309,7 +310,7 @@ final class ResultComparison {
                         + input.flatMap(inputs::repeatOf)
                                 .map(repeat -> "; the input was repeated as " + repeat.describe())
                                 .orElse("");
-        anomalies.add(new ResultAnomaly(AnomalyKind.DUPLICATE_RESULT, ruling, input, copies, extra, description));
+        anomalies.add(new ResultDifference(AnomalyKind.DUPLICATE_RESULT, ruling, input, copies, extra, description));
     }
 
     private void unexpected(
@@ -327,7 +328,7 @@ final class ResultComparison {
                 + subject(id, input)
                 + places(wrong.subList(0, 1), " at ")
                 + problem;
-        anomalies.add(new ResultAnomaly(
+        anomalies.add(new ResultDifference(
                 AnomalyKind.UNEXPECTED_RESULT, ruling(doubt), input, wrong, wrong.size(), description));
     }
 

@@ -2,7 +2,7 @@ package io.sunder.histories.check.application;
 
 import io.sunder.histories.check.application.ApplicationTrace.Commit;
 import io.sunder.histories.check.application.Inputs.Input;
-import io.sunder.histories.check.application.ResultFindings.Explanation;
+import io.sunder.histories.check.application.ResultGroups.Explanation;
 import io.sunder.histories.check.timeline.ApplicationTimeline;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.check.timeline.EventIndex;
@@ -79,7 +79,7 @@ final class ResultExplanations {
                 .forEach(input -> sentWithResult.add(input.events().get(0)));
     }
 
-    Explanation of(ResultAnomaly anomaly) {
+    Explanation of(ResultDifference anomaly) {
         Optional<Input> input = anomaly.input()
                 .filter(any -> anomaly.ruling().anomalyClass() != AnomalyClass.UNDECIDED)
                 .filter(one -> anomaly.kind() == AnomalyKind.DUPLICATE_RESULT || !comparison.isDeadLetter(one));
@@ -102,7 +102,7 @@ final class ResultExplanations {
                 (contract.outputs().size() > 1 ? output.name() + ": " : "") + text, cause, circumstances);
     }
 
-    private Optional<Cause> cause(ResultAnomaly anomaly, Input input) {
+    private Optional<Cause> cause(ResultDifference anomaly, Input input) {
         return switch (anomaly.kind()) {
             case LOST_RESULT -> losses.of(lastStage(input));
             // The description names a repeated input, which explains a duplicate by itself.

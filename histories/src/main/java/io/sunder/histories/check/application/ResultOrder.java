@@ -67,14 +67,14 @@ final class ResultOrder {
                 .sum();
     }
 
-    List<ResultAnomaly> anomalies() {
-        List<ResultAnomaly> anomalies = new ArrayList<>();
+    List<ResultDifference> anomalies() {
+        List<ResultDifference> anomalies = new ArrayList<>();
         sequences.values().forEach(byOffset -> check(List.copyOf(byOffset.values()), anomalies));
         return anomalies;
     }
 
     /** Choosing the earliest possible copy of each result leaves the most choices for the later ones. */
-    private void check(List<Copies> inInputOrder, List<ResultAnomaly> anomalies) {
+    private void check(List<Copies> inInputOrder, List<ResultDifference> anomalies) {
         Copies previous = inInputOrder.get(0);
         int chosen = -1;
         for (Copies copies : inInputOrder) {
@@ -89,11 +89,11 @@ final class ResultOrder {
         }
     }
 
-    private static ResultAnomaly anomaly(
+    private static ResultDifference anomaly(
             Input later, Recorded<ApplicationResult> early, Input earlier, Recorded<ApplicationResult> late) {
         String description = "the result for " + later.describe() + at(early) + " precedes that for offset "
                 + earlier.offset() + at(late) + ", which has the same key";
-        return new ResultAnomaly(
+        return new ResultDifference(
                 AnomalyKind.REORDERED_RESULT,
                 Ruling.FORBIDDEN,
                 Optional.of(later),

@@ -82,11 +82,11 @@ final class ExternalPartition {
     }
 
     /**
-     * Returns the anomalies, in the order of the batches' first attempts.
+     * Returns the batches that differ from the log, in the order of their first attempts.
      *
      * @param unchecked receives each batch that cannot be checked
      */
-    List<BatchAnomaly> check(List<ProducedBatch> acknowledged, BiConsumer<ProducedBatch, Reason> unchecked) {
+    List<BatchRange> check(List<ProducedBatch> acknowledged, BiConsumer<ProducedBatch, Reason> unchecked) {
         List<ProducedBatch> batches = new ArrayList<>();
         for (ProducedBatch batch : acknowledged) {
             if (isDeleted(batch)) {
@@ -105,18 +105,18 @@ final class ExternalPartition {
         }
         PartitionRules rules = PartitionRules.of(
                 new PartitionEvidence(history, records.index(), contracts, timeline, Optional.of(records.finalRead())));
-        List<BatchAnomaly> anomalies = new ArrayList<>();
+        List<BatchRange> ranges = new ArrayList<>();
         for (ProducedBatch batch : batches) {
             if (batch.transactional() && !trace.isCommitted(batch)) {
                 unchecked.accept(batch, Reason.NOT_COMMITTED);
             } else {
-                judge(batch, rules, unchecked).ifPresent(anomalies::add);
+                judge(batch, rules, unchecked).ifPresent(range -> range.appendTo(ranges));
             }
         }
-        return anomalies;
+        return ranges;
     }
 
-    private Optional<BatchAnomaly> judge(
+    private Optional<BatchRange> judge(
             ProducedBatch batch, PartitionRules rules, BiConsumer<ProducedBatch, Reason> unchecked) {
         int row = records.row(batch);
         long readEvent = log.event();
@@ -125,7 +125,7 @@ final class ExternalPartition {
             // The client may have retried before it read the acknowledgement, and then it has lost nothing.
             return !ruling.isForbidden() && copies.containsKey(batch.identity())
                     ? Optional.empty()
-                    : Optional.of(new BatchAnomaly(batch, BatchAnomaly.Type.MISSING, ruling, -1));
+                    : Optional.of(new BatchRange(history, batch, BatchRange.Difference.MISSING, ruling, -1));
         }
         Optional<TracedBatch> marker = log.at(batch.baseOffset()).map(stored -> markers.get(stored.baseOffset()));
         if (batch.transactional() && marker.isEmpty()) {
@@ -135,13 +135,18 @@ final class ExternalPartition {
             Ruling ruling = rules.losses()
                     .ofMarker(row, readEvent)
                     .or(() -> rules.losses().ofTransactionState(sentEvent, readEvent));
-            return Optional.of(new BatchAnomaly(
-                    batch, BatchAnomaly.Type.ABORTED, ruling, marker.get().baseOffset()));
+            return Optional.of(new BatchRange(
+                    history,
+                    batch,
+                    BatchRange.Difference.ABORTED,
+                    ruling,
+                    marker.get().baseOffset()));
         }
         return duplicate(batch)
-                .map(copy -> new BatchAnomaly(
+                .map(copy -> new BatchRange(
+                        history,
                         batch,
-                        BatchAnomaly.Type.DUPLICATED,
+                        BatchRange.Difference.DUPLICATED,
                         batch.identity().isIdempotent()
                                 ? rules.retries().duplicate(row, readEvent)
                                 : Retries.WITHOUT_IDEMPOTENCE,

@@ -56,7 +56,7 @@ public final class ExternalWrites {
     private final SortedSet<String> clientsInWorkloadTopics = new TreeSet<>();
     private final SortedMap<String, Long> checked = new TreeMap<>();
     private final Map<Reason, SortedMap<String, Long>> unchecked = new EnumMap<>(Reason.class);
-    private final List<BatchAnomaly> anomalies = new ArrayList<>();
+    private final List<BatchRange> ranges = new ArrayList<>();
     private long eventsBeforeFirstWrite = Long.MAX_VALUE;
 
     private ExternalWrites(HistoryIndex history, ExternalLogs.Start start, Set<String> recordedPartitions) {
@@ -102,7 +102,7 @@ public final class ExternalWrites {
         batches.writes()
                 .forEach((partition, writes) -> report.add(UsedSettings.ofBatches(
                         history, partition, writes.acknowledged(), writes.unacknowledgedRecords() > 0)));
-        List<BatchRange> ranges = BatchRange.of(history, anomalies);
+
         if (!ranges.isEmpty()) {
             trace.read(entry -> ranges.forEach(range -> range.follow(entry)));
         }
@@ -226,7 +226,7 @@ public final class ExternalWrites {
             comparable.forEach(batch -> eventsBeforeFirstWrite =
                     Math.min(eventsBeforeFirstWrite, batch.firstAttempt().eventsBefore()));
             ExternalPartition comparison = new ExternalPartition(history, batches, log.orElseThrow(), startEvent);
-            anomalies.addAll(comparison.check(comparable, (batch, reason) -> {
+            ranges.addAll(comparison.check(comparable, (batch, reason) -> {
                 checked.merge(topic, (long) -batch.records(), Long::sum);
                 skip(topic, batch, reason);
             }));

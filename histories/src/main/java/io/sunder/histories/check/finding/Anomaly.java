@@ -149,12 +149,8 @@ public record Anomaly(
     public Anomaly by(Mechanism mechanism, String clause) {
         Optional<FaultyStep> explained = step.map(faulty ->
                 new FaultyStep(faulty.sequence(), faulty.timeNanos(), faulty.messages(), Optional.of(mechanism)));
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, explained, extent, text)
-                .withText(() -> text.get() + clause);
-    }
-
-    public Anomaly withText(Supplier<String> other) {
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, step, extent, other);
+        Supplier<String> longer = () -> text.get() + clause;
+        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, explained, extent, longer);
     }
 
     /** Returns a copy that is listed by itself, with its own extent. */

@@ -57,13 +57,13 @@ public final class ReplicaRegressions {
         Ruling lag = losses.ofLaggingHighWatermark(drop.replica(), drop.previous(), drop.previousEvent(), drop.event());
         AnomalyKind kind = AnomalyKind.HIGH_WATERMARK_REGRESSION;
         if (!truncated.isPermitted() && lag.isPermitted()) {
-            report.add(evidence(kind, new Note(lag.clause()), partition, drop));
+            report.add(dropped(kind, new Note(lag.clause()), partition, drop));
         } else {
-            report.add(evidence(kind, truncated.or(lag::asNormal), partition, drop));
+            report.add(dropped(kind, truncated.or(lag::asNormal), partition, drop));
         }
     }
 
-    private static Anomaly evidence(
+    private static Anomaly dropped(
             AnomalyKind kind, Judgement ruling, PartitionCheck partition, HighWatermarkDrop drop) {
         return partition
                 .anomaly(
@@ -90,8 +90,7 @@ public final class ReplicaRegressions {
         for (LostRecords truncation : partition.index().replicas().lostRecords()) {
             int first = firstUncompacted(partition, truncation);
             if (first < truncation.count()) {
-                report.add(evidence(
-                        AnomalyKind.COMMITTED_TRUNCATION, ruling(partition, truncation), partition, truncation, first));
+                report.add(truncated(ruling(partition, truncation), partition, truncation, first));
             }
         }
         for (ObservedLog log : partition.index().replicas().logs()) {
@@ -182,8 +181,7 @@ public final class ReplicaRegressions {
                 .orElse(Ruling.FORBIDDEN));
     }
 
-    private static Anomaly evidence(
-            AnomalyKind kind, Judgement ruling, PartitionCheck partition, LostRecords truncation, int first) {
+    private static Anomaly truncated(Ruling ruling, PartitionCheck partition, LostRecords truncation, int first) {
         long others = truncation.count() - 1 - first;
         long offset = truncation.offsets().getLong(first);
         long value = truncation.values().getLong(first);
@@ -195,7 +193,14 @@ public final class ReplicaRegressions {
                         + ", and later had " + (truncation.replaced() ? "a different value" : "nothing") + " there ("
                         + partition.at(truncation.event()) + ")";
         return partition
-                .anomaly(kind, ruling, offset, Records.NONE, () -> text, truncation.observedAt(), truncation.event())
+                .anomaly(
+                        AnomalyKind.COMMITTED_TRUNCATION,
+                        ruling,
+                        offset,
+                        Records.NONE,
+                        () -> text,
+                        truncation.observedAt(),
+                        truncation.event())
                 .withValue(Optional.of(partition.valueWithId(value)))
                 .upTo(truncation.offsets().getLong(truncation.offsets().size() - 1));
     }

@@ -10,7 +10,6 @@ import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.Transactions;
 import io.sunder.histories.check.index.VisibleTransactions;
-import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -55,8 +54,7 @@ public final class TornTransactions {
         TornTransactions torn = new TornTransactions(scope);
         all.forEach((transaction, one) -> {
             PartitionCheck partition = scope.partition(one.partition());
-            report.add(torn.evidence(AnomalyKind.TORN_TXN, one.ruling(), transaction, one, partition)
-                    .consequenceIf(!unread.containsKey(transaction)));
+            report.add(torn.anomaly(transaction, one, partition).consequenceIf(!unread.containsKey(transaction)));
         });
         report.compared(Guarantee.ATOMICITY, torn.countObserved(), "transaction");
     }
@@ -114,8 +112,7 @@ public final class TornTransactions {
                 .collect(Collectors.toSet());
     }
 
-    private Anomaly evidence(
-            AnomalyKind kind, Judgement ruling, int transaction, MissingRecord missing, PartitionCheck partition) {
+    private Anomaly anomaly(int transaction, MissingRecord missing, PartitionCheck partition) {
         PartitionIndex seen = history.partition(visible.partition(transaction));
         Records records = partition.records();
         long offset = records.offset(missing.row());
@@ -130,8 +127,8 @@ public final class TornTransactions {
                 + (offset < 0 ? "" : "at offset " + offset + " ") + "of " + partition.name() + " was also sent, but "
                 + missing.detail().get();
         return partition.anomaly(
-                kind,
-                ruling,
+                AnomalyKind.TORN_TXN,
+                missing.ruling(),
                 offset,
                 missing.row(),
                 () -> text,

@@ -83,7 +83,8 @@ class NodeDataTest {
                 Map.of(),
                 1,
                 List.of(),
-                List.of(extent)));
+                List.of(extent),
+                Map.of()));
     }
 
     private ReplicaDump condensed(boolean keep) throws IOException {

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param count the number of results that are missing, extra or wrong
  * @param description what the history shows, without a cause
  */
-record ResultAnomaly(
+record ResultDifference(
         AnomalyKind kind,
         Ruling ruling,
         Optional<Input> input,

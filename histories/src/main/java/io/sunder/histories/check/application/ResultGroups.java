@@ -1,6 +1,7 @@
 package io.sunder.histories.check.application;
 
 import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -18,10 +19,10 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Groups the anomalies of an application by output, kind, class, partition and cause. Each group becomes one extent and
- * one example, at the same position in their lists, so that the verdict has every cause.
+ * Groups the differences in an application's results by output, kind, class, partition and cause. Each group becomes
+ * one anomaly with its own extent, so that the verdict has every cause.
  */
-final class ResultFindings {
+final class ResultGroups {
     private record Key(AnomalyKind kind, AnomalyClass anomalyClass, String partition, List<?> circumstances) {}
 
     /**
@@ -33,20 +34,20 @@ final class ResultFindings {
     record Explanation(String text, Optional<Cause> cause, List<?> circumstances) {}
 
     /** The anomalies of one key, and the explanation of the first. */
-    private record Group(Key key, String text, Optional<Cause> cause, List<ResultAnomaly> anomalies) {
+    private record Group(Key key, String text, Optional<Cause> cause, List<ResultDifference> anomalies) {
         long count() {
-            return anomalies.stream().mapToLong(ResultAnomaly::count).sum();
+            return anomalies.stream().mapToLong(ResultDifference::count).sum();
         }
     }
 
     private final HistoryIndex history;
     private final Map<Key, Group> groups = new LinkedHashMap<>();
 
-    ResultFindings(HistoryIndex history) {
+    ResultGroups(HistoryIndex history) {
         this.history = history;
     }
 
-    void add(ResultAnomaly anomaly, Explanation explanation) {
+    void add(ResultDifference anomaly, Explanation explanation) {
         Key key = new Key(
                 anomaly.kind(), anomaly.ruling().anomalyClass(), anomaly.partition(), explanation.circumstances);
         groups.computeIfAbsent(key, any -> new Group(key, explanation.text, explanation.cause, new ArrayList<>()))
@@ -54,20 +55,16 @@ final class ResultFindings {
                 .add(anomaly);
     }
 
-    /** Returns one anomaly for each group, in report order. Explained groups come first, by time. */
-    List<Anomaly> findings() {
-        return groups.values().stream()
-                .sorted(Comparator.comparing((Group group) -> group.key.kind)
-                        .thenComparing(group -> group.key.anomalyClass, Comparator.reverseOrder())
-                        .thenComparing(group -> group.cause
-                                .map(cause -> cause.step().sequence())
-                                .orElse(Long.MAX_VALUE)))
-                .map(this::anomaly)
-                .toList();
+    /** Reports one anomaly for each group. Explained groups come first, by time. */
+    void report(Report report) {
+        groups.values().stream()
+                .sorted(Comparator.comparing(group ->
+                        group.cause.map(cause -> cause.step().sequence()).orElse(Long.MAX_VALUE)))
+                .forEach(group -> report.add(anomaly(group)));
     }
 
     private Anomaly anomaly(Group group) {
-        ResultAnomaly first = group.anomalies.get(0);
+        ResultDifference first = group.anomalies.get(0);
         long[] events = events(first).stream().mapToLong(Long::longValue).toArray();
         long near = group.cause
                 .map(cause -> Math.max(0, cause.step().eventsBefore() - 1))
@@ -82,7 +79,7 @@ final class ResultFindings {
     }
 
     /** A loss is proven by the end of the application's work, and any other anomaly by its results. */
-    private List<Long> events(ResultAnomaly anomaly) {
+    private List<Long> events(ResultDifference anomaly) {
         Stream<Long> outcome = anomaly.results().isEmpty()
                 ? history.cluster().application().catchUp().stream().map(Recorded::event)
                 : anomaly.results().stream().map(Recorded::event);
