@@ -21,6 +21,11 @@ abstract non-sealed class ClientLog extends ImportFormat {
         return true;
     }
 
+    /** Returns whether the times in the log are the timestamps of its records, and not the times of their reads. */
+    boolean hasRecordTimes() {
+        return false;
+    }
+
     /** Reads one file from its first line to its last. */
     interface Reader {
         /**

@@ -41,6 +41,11 @@ final class ConsoleConsumer extends ClientLog {
     }
 
     @Override
+    boolean hasRecordTimes() {
+        return true;
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return new Records(firstLines);
     }

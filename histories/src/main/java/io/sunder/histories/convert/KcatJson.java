@@ -37,6 +37,11 @@ final class KcatJson extends ClientLog {
     }
 
     @Override
+    boolean hasRecordTimes() {
+        return true;
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         PollGrouper polls = new PollGrouper(name());
         return text -> endOffset(text)

@@ -29,6 +29,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -49,6 +50,14 @@ final class MergedLogs {
     private final List<Log> logs;
     private final RowWriter writer;
     private final ImportedEvents out;
+
+    /**
+     * The newest timestamp in each consumer's output that has no times of reads. It must have been read after that. If
+     * there are several, they follow one another in this order, so that a later one is the later evidence throughout.
+     * An output that only repeats earlier arguments follows them, because the log may have lost its newest records.
+     */
+    private final Map<Log, Long> newestRecordNanos = new HashMap<>();
+
     private ImportIndex index;
     private long firstNanos = Long.MAX_VALUE;
 
@@ -82,7 +91,11 @@ final class MergedLogs {
     }
 
     /** The state of one log during the merge. */
-    private record Merged(int position, OpenLog log, EventWriter events) {
+    private record Merged(int position, long earliestNanos, OpenLog log, EventWriter events) {
+        long nanos() {
+            return Math.max(earliestNanos, log.nanos());
+        }
+
         /** Reads ahead to the next entry, which determines the log's time. Returns false at the end of the log. */
         boolean advance() {
             Optional<Entry> next = log.peek();
@@ -120,6 +133,7 @@ final class MergedLogs {
         Optional<ImportIndex> next = Optional.of(index);
         while (next.isPresent()) {
             index = next.get();
+            newestRecordNanos.clear();
             for (Log log : logs) {
                 scan(log);
             }
@@ -185,6 +199,11 @@ final class MergedLogs {
                 }
                 open.reportNext(index);
             }
+            if (log.format().hasRecordTimes() && !index.hasAssignments()) {
+                LongStream earlier = newestRecordNanos.values().stream().mapToLong(Long::longValue);
+                newestRecordNanos.put(
+                        log, index.onlyRepeats() ? earlier.reduce(open.nanos(), Math::max) : open.nanos());
+            }
             if (open.skippedLines() > 0) {
                 index.note(log.source().name() + ": " + open.skippedLines()
                         + " line(s) are not about records and were skipped");
@@ -213,8 +232,8 @@ final class MergedLogs {
     }
 
     private void merge(List<Long> firstSends) throws IOException {
-        PriorityQueue<Merged> waiting = new PriorityQueue<>(
-                Comparator.<Merged>comparingLong(merged -> merged.log.nanos()).thenComparingInt(Merged::position));
+        PriorityQueue<Merged> waiting =
+                new PriorityQueue<>(Comparator.comparingLong(Merged::nanos).thenComparingInt(Merged::position));
         List<OpenLog> open = new ArrayList<>();
         ValueCounts listed = new ValueCounts();
         try {
@@ -227,7 +246,10 @@ final class MergedLogs {
                 open.add(opened);
                 String group = index.hasOwnGroup(i) ? log.source().name() : GROUP;
                 EventWriter events = new EventWriter(index, out, group, listed, firstSends.get(i));
-                Merged merged = new Merged(i, opened, events);
+                long earliestNanos = newestRecordNanos.size() > 1
+                        ? newestRecordNanos.getOrDefault(log, Entry.UNTIMED)
+                        : Entry.UNTIMED;
+                Merged merged = new Merged(i, earliestNanos, opened, events);
                 if (merged.advance()) {
                     waiting.add(merged);
                 }

@@ -188,10 +188,22 @@ public final class ImportIndex implements ImportListener {
         return log > 0 && 2 * reads.repeated > reads.all;
     }
 
+    /** Returns whether the log that was started last shows a group that assigns partitions. */
+    public boolean hasAssignments() {
+        return logs.get(logs.size() - 1).assigned;
+    }
+
+    /** Returns whether earlier logs had read all records of the log that was started last. */
+    public boolean onlyRepeats() {
+        Reads reads = logs.get(logs.size() - 1);
+        return reads.repeated == reads.all;
+    }
+
     /** The number of records that a log's consumers read, and how many of them earlier logs had read. */
     private static final class Reads {
         private long all;
         private long repeated;
+        private boolean assigned;
     }
 
     /** Replaces the placeholder topic in a partition name with the actual topic. */
@@ -349,6 +361,7 @@ public final class ImportIndex implements ImportListener {
 
     @Override
     public void assigned(String consumer, List<String> found) {
+        logs.get(logs.size() - 1).assigned = true;
         found.forEach(this::register);
     }
 
