@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex.SendAttributes;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Excuse.Setting;
@@ -118,17 +119,39 @@ final class Compaction {
     private boolean hasOlderValue(int tombstone, long offset, long pollEvent) {
         long key = recordKeys.applyAsLong(tombstone);
         if (valuesByPoll == null) {
-            valuesByPoll = new HashMap<>();
-            for (int row = 0; row < records.size(); row++) {
-                if (records.wasRead(row) && !partition.isTombstone(row) && !records.failed(row)) {
-                    for (long event : new long[] {records.firstRead(row), records.lastRead(row)}) {
-                        valuesByPoll.merge(
-                                new PolledKey(event, recordKeys.applyAsLong(row)), records.offset(row), Math::min);
-                    }
-                }
-            }
+            valuesByPoll = valuesByPoll();
         }
         return key != UNKEYED && valuesByPoll.getOrDefault(new PolledKey(pollEvent, key), Long.MAX_VALUE) < offset;
+    }
+
+    /** The index has only the first and the last read of a record. The gaps show what else a poll has returned. */
+    private Map<PolledKey, Long> valuesByPoll() {
+        Map<PolledKey, Long> values = new HashMap<>();
+        for (int row = 0; row < records.size(); row++) {
+            addValue(values, row, records.firstRead(row));
+            addValue(values, row, records.lastRead(row));
+        }
+        Map<Long, Long> runStarts = new HashMap<>();
+        partition.index().readerSpans().forEach(span -> runStarts.put(span.firstPollEvent(), span.firstOffset()));
+        Gaps gaps = partition.index().gaps();
+        for (int gap = 0; gap < gaps.size(); gap++) {
+            long event = gaps.completed(gap);
+            if (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL) {
+                records.forEachBetween(runStarts.getOrDefault(event, gaps.from(gap)), gaps.from(gap) + 1, row -> {
+                    if (!records.conflicting(row)) {
+                        addValue(values, row, event);
+                    }
+                });
+            }
+            runStarts.put(event, gaps.to(gap));
+        }
+        return values;
+    }
+
+    private void addValue(Map<PolledKey, Long> values, int row, long pollEvent) {
+        if (records.wasRead(row) && !partition.isTombstone(row) && !records.failed(row)) {
+            values.merge(new PolledKey(pollEvent, recordKeys.applyAsLong(row)), records.offset(row), Math::min);
+        }
     }
 
     private IntToLongFunction recordKeys() {
