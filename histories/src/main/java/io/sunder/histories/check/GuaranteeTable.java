@@ -73,16 +73,15 @@ final class GuaranteeTable {
     }
 
     /**
-     * No reader can pass a hanging transaction, or tell which of two records has an offset. Any other violation leaves
-     * the records unexplained, so a job that accepts it must not pass.
+     * No reader can pass a hanging transaction. Any other violation leaves the records unexplained, so a job that
+     * accepts it must not pass.
      */
     private boolean accountsForUndecidedRecords() {
         return unknown.stream().anyMatch(reason -> reason.guarantees().contains(Guarantee.DURABILITY))
                 || listed.stream()
                         .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
                         .map(Findings::kind)
-                        .anyMatch(kind ->
-                                kind == AnomalyKind.HANGING_TRANSACTION || kind == AnomalyKind.INCONSISTENT_OFFSETS);
+                        .anyMatch(kind -> kind == AnomalyKind.HANGING_TRANSACTION);
     }
 
     /**
@@ -169,10 +168,12 @@ final class GuaranteeTable {
                 .map(CheckResult.Untested::gap)
                 .toList();
         Optional<String> violated = summary(guarantee, AnomalyClass.VIOLATION);
+        long lost = guarantee == Guarantee.DURABILITY ? result.records().lost() : 0;
         Optional<String> undecided = unknown.stream()
                 .filter(reason -> reason.guarantees().contains(guarantee))
                 .map(UnknownReason::message)
                 .findFirst()
+                .map(reason -> lost == 0 ? reason : GuaranteeText.counted(lost, "record") + " lost; " + reason)
                 .or(() -> summary(guarantee, AnomalyClass.UNDECIDED));
         Optional<String> allowed = summary(guarantee, AnomalyClass.ALLOWED);
         if (violated.isPresent()) {

@@ -126,10 +126,13 @@ public final class GuaranteeText {
                     records.forbidden() > 0 ? loss(records) : violated.get().summary(), all, records, results);
         }
         List<String> clauses = new ArrayList<>();
-        if (outcome == Outcome.UNKNOWN) {
+        boolean undecidedLoss = records.lost() > 0 && losses.isEmpty() && outcome == Outcome.UNKNOWN;
+        if (undecidedLoss) {
+            clauses.add(loss(records) + ", and the evidence does not show whether the contract allows that");
+        } else if (outcome == Outcome.UNKNOWN) {
             clauses.add("the evidence is insufficient");
         }
-        if (records.lost() > 0) {
+        if (records.lost() > 0 && !undecidedLoss) {
             String permission = "the contract allows a loss (" + abbreviated(permissions(losses)) + "): ";
             clauses.add((losses.isEmpty() ? "" : permission) + loss(records));
         } else if (!losses.isEmpty()) {

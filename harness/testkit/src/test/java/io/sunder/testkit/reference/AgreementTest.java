@@ -90,6 +90,12 @@ class AgreementTest {
         return findings.stream().sorted(Comparator.comparing(Finding::toString)).toList();
     }
 
+    private static List<Finding> without(List<Finding> all, List<Finding> removed) {
+        List<Finding> rest = new ArrayList<>(all);
+        removed.forEach(rest::remove);
+        return rest;
+    }
+
     private static List<Finding> findings(Verdict verdict) {
         List<Finding> findings = new ArrayList<>();
         for (Findings found : known(verdict)) {
@@ -144,7 +150,8 @@ class AgreementTest {
             if (!agrees && drawn.damaged && refutesCleanup(history, expected, verdict)) {
                 stricter.incrementAndGet();
             } else if (!agrees) {
-                disagreements.put(seed, "expected " + sorted(expected) + "\n     got " + findings(verdict));
+                List<Finding> got = findings(verdict);
+                disagreements.put(seed, "lacks " + without(expected, got) + "\n     adds " + without(got, expected));
             }
             assertTrue(file.toFile().delete());
         });

@@ -108,7 +108,7 @@ final class ReferenceChecker {
         values().forEach(value -> duplicate(story.of(value).toList(), displaced));
         story.occurrences.stream().filter(Occurrence::duplicated).forEach(this::unread);
         story.occurrences.forEach(this::vanished);
-        values().forEach(value -> lostDuplicate(story.of(value).toList()));
+        story.occurrences.stream().filter(Occurrence::duplicated).forEach(this::lostCopy);
         values().forEach(value ->
                 story.of(value).filter(Occurrence::wasRead).findFirst().ifPresent(this::origin));
         passes.stream().filter(pass -> !movedByGroup(pass)).forEach(this::skip);
@@ -354,28 +354,36 @@ final class ReferenceChecker {
         boolean allowed = deleted || mayBeAbsent(record);
         markMissing(record, deleted, allowed);
         long value = record.value();
-        if (!matesSeen.contains(value) && !strangers.contains(value) && !(allowed && record.duplicated())) {
+        if (!matesSeen.contains(value)
+                && !strangers.contains(value)
+                && !(allowed && record.duplicated() && !noCopyRemains(record))) {
             addAnomaly(allowed ? AnomalyKind.LEGAL_LOSS : AnomalyKind.LOST_WRITE, allowed, record.offset(), value);
         }
     }
 
-    /** A forbidden duplicate is also a lost write if no copy is left, and no other finding says so. */
-    private void lostDuplicate(List<Occurrence> copies) {
-        Occurrence first = copies.get(0);
+    /** The copies of a forbidden duplicate are also reported as missing if none is left, and no conflict says so. */
+    private void lostCopy(Occurrence copy) {
+        if (hasViolation(copy)
+                && !missing.contains(copy)
+                && story.at(copy.offset()).count() == 1
+                && noCopyRemains(copy)) {
+            if (copy.wasRead()) {
+                vanished(copy, false);
+            } else {
+                loss(copy, false);
+            }
+        }
+    }
+
+    private boolean noCopyRemains(Occurrence record) {
         Predicate<Occurrence> gone = copy -> copy.lastRead() < finalAnswer.requested()
                 && (copy.offset() < finalAnswer.endOffset()
                         ? !deleted(false, copy, finalAnswer.event())
                         : !endOffsets.heldBack(finalAnswer));
-        Predicate<Occurrence> onlyDuplicated = copy -> hasViolation(copy)
-                && !missing.contains(copy)
-                && story.at(copy.offset()).count() == 1;
-        if (finalComplete
-                && first.duplicated()
-                && first.sendSucceeded()
-                && first.completed() < finalAnswer.requested()
-                && copies.stream().allMatch(gone.and(onlyDuplicated))) {
-            addAnomaly(AnomalyKind.LOST_WRITE, false, first.offset(), first.value());
-        }
+        return record.send().isPresent()
+                && !record.failed()
+                && story.of(record.value())
+                        .allMatch(gone.and(copy -> finalComplete).or(this::isLost));
     }
 
     private void replaced(Occurrence record) {
