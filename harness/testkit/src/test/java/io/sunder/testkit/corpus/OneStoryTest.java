@@ -2,7 +2,6 @@ package io.sunder.testkit.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.check.HistoryCheck;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,20 +82,14 @@ class OneStoryTest {
         assertThat(VerdictText.render(explanation.verdict(), false)).startsWith(firstLine);
     }
 
-    /** Needs {@code sunder selftest save}. {@code -Dsunder.saved.runs='NAME NAME'} selects some of the runs. */
+    /** Needs {@code sunder selftest save}. */
     @Tag("saved")
     @ParameterizedTest
-    @MethodSource("savedRuns")
+    @MethodSource("io.sunder.testkit.corpus.CorpusRuns#names")
     void inTheSavedRuns(String name) throws IOException {
-        String explained = requireAgreement(
-                CacheDirectory.find().resolve("saved-runs").resolve(name).resolve("history.jsonl.zst"));
+        String explained = requireAgreement(CorpusRuns.history(name));
 
         assertThat(explained).doesNotContainPattern("\\d s +\\d+  producer \\d+ ");
-    }
-
-    static Stream<String> savedRuns() {
-        String names = System.getProperty("sunder.saved.runs", "");
-        return names.isEmpty() ? CorpusEntry.all().stream().map(CorpusEntry::name) : Stream.of(names.split(" ", -1));
     }
 
     private static Explanation explain(Path history) {

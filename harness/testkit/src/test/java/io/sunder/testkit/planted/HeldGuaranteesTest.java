@@ -2,7 +2,6 @@ package io.sunder.testkit.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.io.files.CacheDirectory;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
@@ -10,7 +9,7 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
 import io.sunder.histories.verdict.Guarantees;
-import io.sunder.testkit.corpus.CorpusEntry;
+import io.sunder.testkit.corpus.CorpusRuns;
 import io.sunder.testkit.history.JsonHistory;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,18 +56,13 @@ class HeldGuaranteesTest {
                 .startsWith("45 results are out of order");
     }
 
-    /** Needs {@code sunder selftest save}. {@code -Dsunder.saved.runs='NAME NAME'} selects some of the runs. */
+    /** Needs {@code sunder selftest save}. */
     @Tag("saved")
     @ParameterizedTest
-    @MethodSource("savedRuns")
+    @MethodSource("io.sunder.testkit.corpus.CorpusRuns#names")
     void inTheSavedRuns(String name) throws IOException {
-        Path history = CacheDirectory.find().resolve("saved-runs").resolve(name).resolve("history.jsonl.zst");
+        Path history = CorpusRuns.history(name);
         System.out.println(name + ": " + requireHeldRowsCanFail(history).size() + " rows held, and each could fail");
-    }
-
-    static Stream<String> savedRuns() {
-        String names = System.getProperty("sunder.saved.runs", "");
-        return names.isEmpty() ? CorpusEntry.all().stream().map(CorpusEntry::name) : Stream.of(names.split(" ", -1));
     }
 
     private List<GuaranteeResult> requireHeldRowsCanFail(Path file) throws IOException {
