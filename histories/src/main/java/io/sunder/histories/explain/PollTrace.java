@@ -1,25 +1,25 @@
 package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
+import io.sunder.histories.check.position.ConsumerPosition;
+import io.sunder.histories.check.position.PositionSteps;
+import io.sunder.histories.check.position.TrackedConsumer;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
-import io.sunder.histories.history.read.OpenOperation;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongLinkedOpenHashSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Collects the polls that returned the subject's values or other values at its offsets, or skipped its offsets. */
-final class PollTrace {
+final class PollTrace implements PositionSteps {
     private static final int FIRST = 5;
     private static final int LAST = 3;
 
@@ -30,25 +30,8 @@ final class PollTrace {
     private final Sample reads = new Sample(FIRST, LAST, "polls that returned the record");
     private final Sample others = new Sample(FIRST, LAST, "polls that returned another value at the offset");
     private final Sample skips = new Sample(FIRST, LAST, "polls that skipped the record");
-    private final Long2ObjectOpenHashMap<Position> positions = new Long2ObjectOpenHashMap<>();
     private final Optional<PartitionFinalRead> finalRead;
     private final LongLinkedOpenHashSet finalReadValues = new LongLinkedOpenHashSet();
-
-    /** The position of a process in the partition. */
-    private static final class Position {
-        private static final long NO_OFFSET = -1;
-        private long last = NO_OFFSET;
-        private long event = NO_OFFSET;
-        private boolean fromBeginning;
-        private boolean hasAssignment;
-
-        private void reset(boolean toBeginning) {
-            last = NO_OFFSET;
-            event = NO_OFFSET;
-            fromBeginning = toBeginning;
-            hasAssignment = true;
-        }
-    }
 
     PollTrace(
             Subject subject,
@@ -76,35 +59,16 @@ final class PollTrace {
                 : finalReadValues.longStream().mapToObj(describeValue).collect(Collectors.joining(" and "));
     }
 
-    void assigned(Event event) {
-        boolean keeps = event.kind() == OperationKind.ASSIGN
-                && event.type() == EventType.OK
-                && !event.seekToBeginning()
-                && IntStream.range(0, event.partitionCount()).anyMatch(i -> event.partition(i) == subject.partition());
-        if (event.type() != EventType.FAIL && !(keeps && position(event.process()).last != Position.NO_OFFSET)) {
-            position(event.process()).reset(event.type() == EventType.OK && event.seekToBeginning());
+    @Override
+    public void received(TrackedConsumer consumer, ConsumerPosition at, Event event, int group, long invokeEvent) {
+        if (at.partition() != subject.partition()) {
+            return;
         }
-    }
-
-    void completed(Event event, OpenOperation operation) {
-        for (int group = 0; group < event.groups(); group++) {
-            if (event.groupPartition(group) == subject.partition()) {
-                group(event, event.groupStart(group), event.groupEnd(group));
-            }
+        if (!at.isAssigned() && at.pollEvent() == EventIndex.NONE) {
+            long first = event.groupLowestOffset(group);
+            skipped(event, 0, first, "it has no recorded assignment, and the first offset it received was " + first);
         }
-        boolean anywhere = event.type() == EventType.INFO || operation.kind() == OperationKind.TXN;
-        if (event.type() != EventType.OK && anywhere) { // the client may or may not have rewound
-            position(event.process()).reset(false);
-        }
-    }
-
-    private Position position(long process) {
-        return positions.computeIfAbsent(process, p -> new Position());
-    }
-
-    private void group(Event event, int first, int end) {
-        Position position = position(event.process());
-        for (int i = first; i < end; i++) {
+        for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
             long offset = event.recordOffset(i);
             long value = event.recordValue(i);
             if (subject.values().contains(value)) {
@@ -117,10 +81,7 @@ final class PollTrace {
             } else if (subject.offsets().contains(offset)) {
                 read(others, event, offset, value);
             }
-            checkSkip(event, position, offset, i > first);
-            position.last = Math.max(position.last, offset);
         }
-        position.event = event.index();
     }
 
     private void read(Sample sample, Event event, long offset, long value) {
@@ -132,32 +93,39 @@ final class PollTrace {
                 "read " + describeValue.apply(value) + " at offset " + offset + aborted);
     }
 
-    /** Records a skip if the step from a reader's position to its next offset passes one of the subject's offsets. */
-    private void checkSkip(Event event, Position position, long next, boolean withinPoll) {
-        for (long offset : offsets) {
-            if (offset > position.last && offset < next) {
-                String evidence = describeSkip(position, next, withinPoll);
-                if (!evidence.isEmpty()) {
-                    skips.add(
-                            clients.consumer(event.process()),
-                            event,
-                            Kind.PASSED,
-                            "skipped offset " + offset + ": " + evidence);
-                }
-            }
+    @Override
+    public void jumped(TrackedConsumer consumer, ConsumerPosition at, Jump jump, Event poll) {
+        if (at.partition() == subject.partition()) {
+            String before = at.pollEvent() == EventIndex.NONE
+                    ? "it read from the beginning, and the first offset it received was "
+                    : "it read offset " + jump.from() + (jump.withinPoll() ? "" : " (event " + jump.fromEvent() + ")")
+                            + " and then ";
+            skipped(poll, jump.from() + 1, jump.to(), before + jump.to());
         }
     }
 
-    private static String describeSkip(Position position, long next, boolean withinPoll) {
-        if (position.last != Position.NO_OFFSET) {
-            return "it read offset " + position.last + (withinPoll ? "" : " (event " + position.event + ")")
-                    + " and then " + next;
+    @Override
+    public void skippedRetry(
+            TrackedConsumer consumer, ConsumerPosition at, SkippedRetry skip, boolean movable, Event poll) {
+        if (at.partition() == subject.partition()) {
+            skipped(
+                    poll,
+                    skip.from(),
+                    skip.to(),
+                    "it aborted (event " + skip.abortEvent() + ") and then read " + skip.offset());
         }
-        if (position.fromBeginning) {
-            return "it read from the beginning, and the first offset it received was " + next;
+    }
+
+    /** Records a skip for each of the subject's offsets from {@code from} (inclusive) to {@code to} (exclusive). */
+    private void skipped(Event poll, long from, long to, String evidence) {
+        for (long offset : offsets) {
+            if (from <= offset && offset < to) {
+                skips.add(
+                        clients.consumer(poll.process()),
+                        poll,
+                        Kind.PASSED,
+                        "skipped offset " + offset + ": " + evidence);
+            }
         }
-        return position.hasAssignment
-                ? ""
-                : "it has no recorded assignment, and the first offset it received was " + next;
     }
 }

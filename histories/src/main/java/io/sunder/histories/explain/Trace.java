@@ -2,6 +2,8 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.position.Consumers;
+import io.sunder.histories.check.position.PositionTracker;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.explain.RecordFinder.Subject;
@@ -31,6 +33,7 @@ final class Trace implements HistoryVisitor {
     private final ValueIds values;
     private final ClientNames clients;
     private final PollTrace polls;
+    private final PositionTracker positions;
     private final List<TimelineEntry> stateChanges = new ArrayList<>();
     private final Sample sends = new Sample(MAX_SENDS, MAX_SENDS, "send events");
     private final Sample endOffsets = new Sample(2, 1, "end-offset responses that include the record");
@@ -47,6 +50,8 @@ final class Trace implements HistoryVisitor {
         this.clients = history.clients();
         this.finalRead = history.finalRead(subject.partition());
         this.polls = new PollTrace(subject, this::describeValue, clients, finalRead);
+        this.positions = new PositionTracker(new Consumers(), history.partitionIds(), history.faults(), polls);
+        history.header().ifPresent(positions::header);
         long[] offsets = subject.sortedOffsets();
         this.highestOffset = offsets.length == 0 ? Event.UNKNOWN_OFFSET : offsets[offsets.length - 1];
     }
@@ -112,11 +117,12 @@ final class Trace implements HistoryVisitor {
         if (event.kind() == OperationKind.END_OFFSETS && event.type() == EventType.OK) {
             completedEndOffsets(event);
         }
-        if (event.kind().polls()) {
-            polls.completed(event, operation);
-        } else if (operation.kind() == OperationKind.ASSIGN || operation.kind() == OperationKind.SUBSCRIBE) {
-            polls.assigned(event);
-        }
+        positions.completed(event, operation);
+    }
+
+    @Override
+    public void rebalanced(Event event) {
+        positions.rebalanced(event);
     }
 
     private String describeOutcome(Event event, boolean txn, long value) {
@@ -161,6 +167,7 @@ final class Trace implements HistoryVisitor {
 
     @Override
     public void crashed(Event event) {
+        positions.crashed(event);
         lastTime = event.time();
     }
 

@@ -7,6 +7,8 @@ package io.sunder.histories.history;
 public enum ClientTrait {
     /** A consumer lists the rebalances that occur during an operation in its completion, as {@code rebalance-log}. */
     LOGS_REBALANCES,
+    /** After an aborted transaction or a failed poll, a consumer seeks back to the first record that it returned. */
+    REWINDS_AFTER_ABORT,
     /** A producer sends the records of one {@code send} in a transaction, if there are several. */
     TRANSACTIONAL_BATCHES;
 

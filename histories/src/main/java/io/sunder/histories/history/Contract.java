@@ -171,6 +171,10 @@ public record Contract(
         return ContractJson.read(ContractJson.write(this).put("eligible-leader-replicas", value), this);
     }
 
+    public Contract with(ClientTrait trait) {
+        return ContractJson.read(ContractJson.write(this).put(trait.json(), true), this);
+    }
+
     public boolean has(ClientTrait trait) {
         return clientTraits.contains(trait);
     }

@@ -20,7 +20,10 @@ public final class SourceProfile {
         switch (tool) {
             // Jepsen generates operations of several steps, and listens for rebalances, only if it uses transactions.
             case JEPSEN ->
-                Stream.of(ClientTrait.LOGS_REBALANCES, ClientTrait.TRANSACTIONAL_BATCHES)
+                Stream.of(
+                                ClientTrait.LOGS_REBALANCES,
+                                ClientTrait.REWINDS_AFTER_ABORT,
+                                ClientTrait.TRANSACTIONAL_BATCHES)
                         .forEach(trait -> fields.put(trait.json(), true));
             case "kafka-verifiable" -> fields.put("retries", false);
             default -> {}

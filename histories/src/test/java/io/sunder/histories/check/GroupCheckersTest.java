@@ -194,7 +194,7 @@ class GroupCheckersTest extends HistoryCases {
                 historyCase(
                         "the member aborted the transaction that contained the poll",
                         "valid",
-                        SENT + "2: subscribe t\n2: begin poll\n2: abort\n2: read a 0=10 1=11\n2: begin poll\n2: abort\n"
+                        SENT + "2: subscribe t\n2: read a 0=10 1=11\n2: begin poll\n2: abort poll a 2=12\n"
                                 + "2: read a 0=10 1=11 2=12\n" + ALL),
                 historyCase(
                         "the member reads below the offset that a rebalance reported",

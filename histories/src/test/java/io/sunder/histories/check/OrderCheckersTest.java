@@ -116,13 +116,13 @@ class OrderCheckersTest extends HistoryCases {
                         2: read a 0=10 2=12
                         3: read a 0=10 1=11 2=12
                         """),
-                historyCase("an aborted transaction may have read further records", "valid", """
+                historyCase("a consumer may continue after the reads of an aborted transaction", "valid", """
                         1: send a 10 @ 0
                         1: send a 11 @ 1
                         1: send a 12 @ 2
                         2: read a 0=10
                         2: begin poll | a 77
-                        2: abort
+                        2: abort poll a 1=11 | a 77
                         2: read a 2=12
                         3: read a 0=10 1=11 2=12
                         """),

@@ -1,6 +1,7 @@
 package io.sunder.histories.check;
 
 import io.sunder.histories.verdict.Verdict.Outcome;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A permitted truncation moves a consumer only to certain offsets, and the log that it discards does not return. */
@@ -66,6 +67,21 @@ class RewindsTest extends HistoryCases {
         expectOfBoth(Outcome.INVALID, "2: read a 3=23\n2: read a 5=25");
         expectOfBoth(Outcome.INVALID, "2: read a 3=23\n2: read a 6=26");
         expectOfBoth(Outcome.INVALID, "2: read a 0=10\n2: read a 4=24");
+        expectOfBoth(Outcome.INVALID, "2: read a 0=10\n2: read a 2=12");
+        expectOfBoth(Outcome.VALID, "2: read a 0=10\n2: read a 1=11");
+    }
+
+    @Test
+    void aTruncationMayMoveAConsumerIntoItsAbortedReads() {
+        String read = "2: read a 0=10 1=11 2=12 3=13 4=14";
+        String aborted = "2: begin poll\n2: abort poll a 0=10 1=11 2=12 3=13 4=14";
+        for (String consumer : List.of(ASSIGNED, MEMBER)) {
+            String history =
+                    history("2: read a 3=23").replace(ASSIGNED, consumer).replace(read, aborted);
+            expectOutcome(Outcome.VALID, history);
+            expectOutcome(Outcome.INVALID, history.replace("2: read a 3=23", "2: read a 1=11"));
+            expectOutcome(Outcome.INVALID, history.replace("header", "header rewinds-after-abort=true"));
+        }
     }
 
     @Test

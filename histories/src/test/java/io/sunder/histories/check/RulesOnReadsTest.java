@@ -82,7 +82,8 @@ class RulesOnReadsTest extends RuleTest {
     @Test
     void rule18AnAbortDoesNotRewindTheConsumer() {
         String history = THREE + "2: read a 0=10\n2: begin %s\n2: abort\n2: read a 2=12\n" + ALL;
-        expect("valid", history.formatted("poll | a 77"));
+        expect("valid", history.formatted("poll | a 77").replace("abort", "abort poll a 1=11 | a 77"));
+        expect("invalid poll-skip/violation*1", history.formatted("poll | a 77"));
         expect("invalid poll-skip/violation*1", history.formatted("a 77"));
     }
 

@@ -77,6 +77,26 @@ class JepsenClientTest {
     }
 
     @Test
+    void aConsumerRewindsAfterAnAbort() throws IOException {
+        afterAbort("[2 12]");
+        expect("invalid poll-skip/violation");
+        afterAbort("[0 10] [2 12]");
+        expect("invalid int-poll-skip/violation");
+        afterAbort("[0 10] [1 11] [2 12]");
+        expect("valid");
+    }
+
+    private void afterAbort(String records) {
+        twoMembers();
+        operation(3, "assign", "0", "0", "");
+        event(3, "invoke", "txn", "[:poll]", "");
+        event(3, "fail", "txn", "[:poll {0 [[0 10] [1 11]]}]", "");
+        operation(3, "txn", "[:poll]", "[:poll {0 [" + records + "]}]", "");
+        operation(4, "assign", "0", "0", "");
+        operation(4, "poll", "[:poll]", ALL, "");
+    }
+
+    @Test
     void aSendOfSeveralRecordsIsATransactionOnlyForJepsensClient() throws IOException {
         event(0, "invoke", "send", "[:send 0 10] [:send 1 20]", "");
         event(0, "info", "send", "[:send 0 [0 10]] [:send 1 [0 20]]", "");

@@ -110,6 +110,11 @@ public final class TxnWorkload extends LogWorkload {
     }
 
     @Override
+    boolean rewindsAfterAbort(WorkloadSettings configured) {
+        return !mistake(configured).equals(Optional.of(Mistake.SKIP_PROCESSING));
+    }
+
+    @Override
     Assignment assignment() {
         return Assignment.SUBSCRIBE;
     }

@@ -199,6 +199,11 @@ public abstract class Workload {
         return Optional.empty();
     }
 
+    /** Returns whether the workload consumes in transactions, and seeks back to the input of one that aborts. */
+    boolean rewindsAfterAbort(WorkloadSettings configured) {
+        return false;
+    }
+
     /** Returns the defaults that differ from those of the settings. */
     Map<Setting<?>, Object> defaults() {
         return Map.of();

@@ -1,5 +1,6 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.histories.history.ClientTrait;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.workloads.application.Application;
@@ -138,11 +139,12 @@ public record WorkloadSettings(Workload kind, Map<Setting<?>, Object> values) {
                 .or(() -> acksOf(0));
         // The bootstrap servers do not affect the contract, but the properties are invalid without them.
         String none = "none:1";
-        return EffectiveContract.of(
+        Contract contract = EffectiveContract.of(
                 ClientDefaults.producer(none, "contract", get(Workload.PRODUCER), weakest),
                 ClientDefaults.consumer(none, "contract", get(Workload.CONSUMER), kind.rack(racks, 0)),
                 kind.assignment(),
                 topic);
+        return kind.rewindsAfterAbort(this) ? contract.with(ClientTrait.REWINDS_AFTER_ABORT) : contract;
     }
 
     /** Returns the protocols that the members of a consumer group may use; empty if the workload has no such group. */

@@ -16,10 +16,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -145,23 +149,34 @@ final class ReferenceChecker {
             List<PartitionEvents.Read> reads =
                     story.reads.stream().filter(r -> r.session() == session).toList();
             long farthest = -1;
-            long sinceRewind = -1;
+            long wentBackFrom = -1;
             for (int i = 0; i < reads.size(); i++) {
                 PartitionEvents.Read read = reads.get(i);
+                PartitionEvents.Read previous = reads.get(Math.max(0, i - 1));
                 boolean counts = i > 0 || story.sessions.get(s).fromBeginning();
-                long passed = isReused(read.offset(), read.event()) || isReused(farthest, read.event())
-                        ? sinceRewind
-                        : farthest;
-                long from = read.place() > 0 && story.sessions.get(s).ofGroup() ? farthestInPoll(reads, read) : passed;
-                boolean forward = i == 0 || read.offset() > reads.get(i - 1).offset();
+                boolean forward = i == 0 || read.offset() > previous.offset();
+                long from = i == 0 ? -1 : farthestInPoll(reads, previous);
+                // After a step back, a consumer may return to where it was, unless the log is another one.
+                if (from < wentBackFrom
+                        && wentBackFrom < read.offset()
+                        && !isReused(read.offset(), read.event())
+                        && !isReused(wentBackFrom, read.event())) {
+                    from = wentBackFrom;
+                }
                 if (counts && forward && read.offset() > from + 1) {
-                    int before = i == 0
-                            ? story.sessions.get(s).began()
-                            : reads.get(i - 1).event();
-                    pass(reads, read, from, i == 0, before);
+                    pass(
+                            reads,
+                            read,
+                            from,
+                            i == 0,
+                            i == 0 ? story.sessions.get(s).began() : previous.event());
+                }
+                if (!forward
+                        && !isRetry(previous, read)
+                        && !story.sessions.get(s).ofGroup()) {
+                    wentBackFrom = farthest;
                 }
                 farthest = Math.max(farthest, read.offset());
-                sinceRewind = forward || read.place() > 0 ? Math.max(sinceRewind, read.offset()) : read.offset();
             }
         }
         passes.sort(Comparator.comparingInt(Pass::event));
@@ -171,10 +186,10 @@ final class ReferenceChecker {
         return offset >= 0 && story.at(offset).filter(one -> seen(one) <= event).count() > 1;
     }
 
-    /** A rebalance may have moved a member back. In that case only the poll's own records matter. */
+    /** Returns the highest offset that a poll has returned up to one of its records. */
     private static long farthestInPoll(List<PartitionEvents.Read> session, PartitionEvents.Read read) {
         return session.stream()
-                .filter(r -> r.event() == read.event() && r.place() < read.place())
+                .filter(r -> r.event() == read.event() && r.place() <= read.place())
                 .mapToLong(PartitionEvents.Read::offset)
                 .max()
                 .orElseThrow();
@@ -513,35 +528,64 @@ final class ReferenceChecker {
             List<PartitionEvents.Read> reads =
                     story.reads.stream().filter(r -> r.session() == session).toList();
             for (int i = 1; i < reads.size(); i++) {
-                if (reads.get(i).offset() <= reads.get(i - 1).offset()) {
+                if (isRetry(reads.get(i - 1), reads.get(i))) {
+                    retry(reads.get(i));
+                } else if (reads.get(i).offset() <= reads.get(i - 1).offset()) {
                     stepBack(reads.get(i - 1), reads.get(i));
                 }
             }
         }
     }
 
-    /** Returns a consumer's position if the preceding polls were rolled back: after the last poll that was kept. */
-    private long takenBackTo(PartitionEvents.Read read) {
-        long to = Long.MAX_VALUE;
-        long last = -1;
-        int event = PartitionEvents.NEVER;
-        for (PartitionEvents.Read earlier : story.reads) {
-            if (earlier.session() == read.session() && earlier.event() < read.event()) {
-                if (earlier.event() != event) {
-                    to = earlier.kept() ? Long.MAX_VALUE : Math.min(to, last);
-                    event = earlier.event();
-                }
-                last = earlier.offset();
+    /** Returns the offsets to which a client may have rewound before a poll, because the reads from there aborted. */
+    private NavigableSet<Long> restarts(PartitionEvents.Read read) {
+        TreeSet<Long> restarts = new TreeSet<>();
+        long next = -1;
+        for (List<PartitionEvents.Read> poll : story.reads.stream()
+                .filter(r -> r.session() == read.session() && r.event() < read.event())
+                .collect(Collectors.groupingBy(PartitionEvents.Read::event, TreeMap::new, Collectors.toList()))
+                .values()) {
+            LongSummaryStatistics offsets =
+                    poll.stream().mapToLong(PartitionEvents.Read::offset).summaryStatistics();
+            boolean rewound = restarts.floor(offsets.getMin()) != null && offsets.getMin() < next;
+            restarts.removeIf(offset -> poll.get(0).kept() || offset > offsets.getMin());
+            if (!poll.get(0).kept()) {
+                restarts.add(offsets.getMin());
+                restarts.add(rewound || next < 0 ? offsets.getMin() : next);
             }
+            next = offsets.getMax() + 1;
         }
-        return to;
+        return restarts;
+    }
+
+    private long lowestInPoll(PartitionEvents.Read read) {
+        return story.reads.stream()
+                .filter(r -> r.session() == read.session() && r.event() == read.event())
+                .mapToLong(PartitionEvents.Read::offset)
+                .min()
+                .orElseThrow();
+    }
+
+    /** Returns whether a poll begins among the reads that have aborted before it. */
+    private boolean isRetry(PartitionEvents.Read before, PartitionEvents.Read read) {
+        return read.place() == 0
+                && !before.kept()
+                && lowestInPoll(read) <= before.offset()
+                && restarts(read).floor(lowestInPoll(read)) != null;
+    }
+
+    private void retry(PartitionEvents.Read read) {
+        long offset = lowestInPoll(read);
+        addSkip(
+                AnomalyKind.POLL_SKIP,
+                story.between(restarts(read).floor(offset), offset)
+                        .filter(this::sound)
+                        .toList(),
+                o -> deleted(false, o, read.event()));
     }
 
     private void stepBack(PartitionEvents.Read before, PartitionEvents.Read read) {
         long value = read.value();
-        if (before.event() != read.event() && read.offset() > takenBackTo(read)) {
-            return;
-        }
         if (story.at(read.offset()).anyMatch(o -> o.value() == value && hasViolation(o))) {
             return;
         }

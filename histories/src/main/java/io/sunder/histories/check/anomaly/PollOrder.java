@@ -5,6 +5,8 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Gaps;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.position.PositionSteps.SkippedRetry;
+import io.sunder.histories.check.rule.Absence;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Positions.Rewind;
@@ -13,6 +15,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Checks the offsets that one reader receives, between polls and within a poll ({@code int-}). {@code poll-skip}: the
@@ -48,6 +51,7 @@ public final class PollOrder {
                 check.regression(step);
             }
         }
+        partition.index().skippedRetries().forEach(check::skippedRetry);
         partition.index().truncatedReads().forEach(check::truncation);
         // A log that no longer changes cannot make its reader go back, so the final read does not count.
         long continued = partition.index().readerSpans().stream()
@@ -102,6 +106,43 @@ public final class PollOrder {
                 .anomaly(
                         kind, ruling, records.offset(row), row, () -> text, read, gaps.before(gap), gaps.completed(gap))
                 .withContext(gaps.before(gap), gaps.completed(gap));
+    }
+
+    /** The consumer has received these records before, so its skip does not show that they are missing from the log. */
+    private void skippedRetry(SkippedRetry skip) {
+        Absence absence =
+                Absence.between(partition.history().fetchedAfterEvent(skip.process(), skip.event()), skip.event());
+        Supplier<Ruling> lostPosition = () -> partition
+                .rewind(
+                        partition
+                                .positions()
+                                .ofPolledPosition(skip.process(), skip.furthest(), skip.furthestEvent(), skip.event()),
+                        new Rewind(
+                                skip.furthest(), skip.furthestEvent(), skip.offset(), Records.NONE, skip.event(), true))
+                .or(() -> partition.resetToEnd(skip.from(), skip.offset(), skip.abortEvent(), skip.event()));
+        partition
+                .strictest(
+                        skip.from(),
+                        skip.to(),
+                        partition::isConsistent,
+                        row -> partition.skip(row, lostPosition, skip.offset(), absence))
+                .ifPresent(skipped -> {
+                    int row = skipped.row();
+                    String text = partition.clients().consumer(skip.process()) + " aborted its reads from offset "
+                            + skip.from() + " of " + partition.name() + " on (" + partition.at(skip.abortEvent())
+                            + ") and then read " + skip.offset() + " (" + partition.at(skip.event())
+                            + "), skipping value " + partition.value(row) + " at offset " + records.offset(row);
+                    report.add(partition
+                            .anomaly(
+                                    AnomalyKind.POLL_SKIP,
+                                    skipped.ruling(),
+                                    records.offset(row),
+                                    row,
+                                    () -> text,
+                                    skip.abortEvent(),
+                                    skip.event())
+                            .withContext(skip.abortEvent(), skip.event()));
+                });
     }
 
     /**

@@ -2,12 +2,12 @@ package io.sunder.histories.check.impact;
 
 import io.sunder.histories.check.finding.CheckResult.PartitionImpact;
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.index.ObservedGroup;
 import io.sunder.histories.check.index.PartitionIndex;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.SendSlots;
 import io.sunder.histories.check.index.SendWindows;
+import io.sunder.histories.check.position.ObservedGroup;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.verdict.FaultImpact.Downtime;

@@ -2,6 +2,8 @@ package io.sunder.histories.check.index;
 
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.ReadDelay.Wait;
+import io.sunder.histories.check.position.Consumers;
+import io.sunder.histories.check.position.PositionTracker;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
@@ -66,12 +68,16 @@ public final class HistoryIndex implements HistoryVisitor {
     private final Flushes flushes = new Flushes();
     private final SendSlots sendSlots = new SendSlots();
     private final ExternalLogs externalLogs = new ExternalLogs();
-    private final Groups groups = new Groups(this::partition, partitionIds, faults);
+    private final Consumers consumers = new Consumers();
+    private final Groups groups = new Groups(this::partition, consumers);
+    private final GroupMoves moves = new GroupMoves(this::partition);
     private final SendIndexer sends = new SendIndexer(this::partition, partitionIds, values, transactions);
-    private final ReadDelays readDelays = new ReadDelays(this::partition, groups, times, clients);
-    private final ReadIndexer reads =
-            new ReadIndexer(this::partition, partitionIds, transactions, groups, finalReads, readDelays);
+    private final ReadDelays readDelays = new ReadDelays(this::partition, times, clients);
+    private final PollIndexer polls = new PollIndexer(this::partition, readDelays);
+    private final ReadIndexer reads = new ReadIndexer(this::partition, finalReads);
     private final ProgressTracker progress = new ProgressTracker(partitionIds, clients);
+    private final PositionTracker positions =
+            new PositionTracker(consumers, partitionIds, faults, reads, moves, polls, readDelays, progress.reads());
     private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
@@ -145,7 +151,8 @@ public final class HistoryIndex implements HistoryVisitor {
         progress.header(found);
         cluster.onHeader(found);
         sends.header(found);
-        reads.header(found);
+        positions.header(found);
+        moves.setResetsToEarliest(found.judgedBy().resetsToEarliest());
         groups.contract(found.judgedBy());
     }
 
@@ -169,18 +176,11 @@ public final class HistoryIndex implements HistoryVisitor {
     public void completed(Event event, OpenOperation operation) {
         times.add(event.index(), event.time());
         tally.add(operation.kind(), operation.f(), event.type(), event.error());
+        if (!operation.kind().sends() && !operation.kind().polls()) {
+            positions.completed(event, operation);
+        }
         switch (operation.kind()) {
-            case SEND, POLL, TXN -> {
-                int transaction =
-                        transactions.isOpen(event.process()) ? transactions.completed(event, operation) : Records.NONE;
-                sends.completed(event, operation);
-                if (operation.notes() > 0) {
-                    sendSlots.completed(event, operation);
-                }
-                flushes.ended(operation);
-                reads.completedPolls(event, operation, transaction);
-            }
-            case ASSIGN, SUBSCRIBE -> reads.assigned(event, operation);
+            case SEND, POLL, TXN -> completedRecords(event, operation);
             case END_OFFSETS -> reads.completedEndOffsets(event, operation);
             case READ_COMPLETE -> reads.readComplete(event, operation);
             case REPLICA_READ -> reads.replicaRead(event, operation);
@@ -188,11 +188,23 @@ public final class HistoryIndex implements HistoryVisitor {
             case ACKNOWLEDGE -> groups.acknowledged(event);
             case COMMITTED_OFFSETS -> groups.offsetsFetched(event, operation);
             case FLUSH -> flushes.flushed(event, operation);
-            case REBALANCE, INIT_TRANSACTIONS, OPEN_TRANSACTIONS, CRASH, OTHER -> {}
+            case ASSIGN, SUBSCRIBE, REBALANCE, INIT_TRANSACTIONS, OPEN_TRANSACTIONS, CRASH, OTHER -> {}
         }
         progress.completed(event, operation);
-        if (event.type() == EventType.INFO) {
-            groups.terminated(event.process(), event.index()); // a new process replaces it
+    }
+
+    private void completedRecords(Event event, OpenOperation operation) {
+        int transaction =
+                transactions.isOpen(event.process()) ? transactions.completed(event, operation) : Records.NONE;
+        sends.completed(event, operation);
+        if (operation.notes() > 0) {
+            sendSlots.completed(event, operation);
+        }
+        flushes.ended(operation);
+        positions.completed(event, operation);
+        groups.consumed(event, operation, transaction);
+        if (transaction != Records.NONE && event.type() == EventType.OK) {
+            polls.committed(event, transactions, transaction);
         }
     }
 
@@ -201,15 +213,13 @@ public final class HistoryIndex implements HistoryVisitor {
         progress.crashed(event);
         times.add(event.index(), event.time());
         tally.add(event.kind(), event.f(), EventType.INFO, event.error());
-        groups.terminated(event.process(), event.index());
+        positions.crashed(event);
     }
 
     @Override
     public void rebalanced(Event event) {
         times.add(event.index(), event.time());
-        groups.rebalanced(event);
-        readDelays.rebalanced(event);
-        progress.rebalanced(event);
+        positions.rebalanced(event);
     }
 
     @Override
@@ -246,7 +256,7 @@ public final class HistoryIndex implements HistoryVisitor {
             flushes.ended(operation);
         }
         if (operation.kind() == OperationKind.POLL) {
-            readDelays.consumer(operation.process()).polled(operation.invokeIndex(), times.lastTime());
+            readDelays.waiter(consumers.of(operation.process())).polled(operation.invokeIndex(), times.lastTime());
         }
     }
 
@@ -379,7 +389,11 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns the reads that started at the beginning and continued until polls were empty. */
     public List<FinalReads.Reread> rereads() {
-        return reads.rereads();
+        return consumers.all().stream()
+                .filter(one -> one.seekEvent() != Records.NONE && one.emptySince() != Records.NONE)
+                .map(one -> new FinalReads.Reread(
+                        one.process(), one.seekEvent(), one.emptySince(), one.highestOffsets(), one::hasPosition))
+                .toList();
     }
 
     /**
@@ -387,7 +401,10 @@ public final class HistoryIndex implements HistoryVisitor {
      * discards what it had fetched, or else its first assignment, or else {@link Records#NONE}.
      */
     public long fetchedAfterEvent(long process, long pollEvent) {
-        return reads.fetchedAfterEvent(process, pollEvent);
+        return consumers
+                .find(process)
+                .map(one -> one.fetchedAfterEvent(pollEvent))
+                .orElse(EventIndex.NONE);
     }
 
     public FinalReads finalReads() {

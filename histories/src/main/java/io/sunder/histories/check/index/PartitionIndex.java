@@ -1,5 +1,7 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.position.ObservedGroup;
+import io.sunder.histories.check.position.PositionSteps.SkippedRetry;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.OperationKind;
@@ -17,6 +19,7 @@ public final class PartitionIndex {
     private final Records records = new Records();
     private final Gaps gaps = new Gaps();
     private final List<PollRegression> pollRegressions = new ArrayList<>();
+    private final List<SkippedRetry> skippedRetries = new ArrayList<>(0);
     private final List<TruncatedRead> truncatedReads = new ArrayList<>(0);
 
     private final ReplicaIndex replicas = new ReplicaIndex();
@@ -108,6 +111,10 @@ public final class PartitionIndex {
         return pollRegressions;
     }
 
+    public List<SkippedRetry> skippedRetries() {
+        return skippedRetries;
+    }
+
     public List<TruncatedRead> truncatedReads() {
         return truncatedReads;
     }
@@ -166,6 +173,14 @@ public final class PartitionIndex {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns a group's progress in this partition, and adds it if it is new. */
+    GroupProgress addProgress(ObservedGroup group) {
+        return progress(group).orElseGet(() -> {
+            groups.add(new GroupProgress(group));
+            return groups.get(groups.size() - 1);
+        });
     }
 
     /** Returns the producers and record keys of the sends. */

@@ -1,5 +1,7 @@
 package io.sunder.histories.check.index;
 
+import io.sunder.histories.check.position.ObservedGroup;
+import io.sunder.histories.check.position.PartitionCursor;
 import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.read.Event;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  */
 public final class ReadDelay {
     private final Waiter consumer;
+    private final PartitionCursor cursor;
     private final Records records;
     private final EventTimes times;
 
@@ -33,13 +36,13 @@ public final class ReadDelay {
     private final List<Wait> waits = new ArrayList<>(0);
 
     private long longestNanos;
-    private long nextOffset;
     private long backlogNanos;
 
-    /** The last poll of the period, once it has ended. */
+    /** The last poll of the period and the offset that it had reached, once it has ended. */
     private long endEvent;
 
     private long endNanos;
+    private long endOffset;
 
     /** The record of the current poll that was acknowledged first. */
     private int oldestRow = Records.NONE;
@@ -52,12 +55,29 @@ public final class ReadDelay {
 
     private long datedNanos;
 
-    /**
-     * A consumer or a group.
-     *
-     * @param name most waits are discarded without it
-     */
-    public record Waiter(Supplier<String> name, Optional<ObservedGroup> group) {}
+    /** A consumer or a group, and its last poll. */
+    public static final class Waiter {
+        /** Most waits are discarded without their name. */
+        private final Supplier<String> name;
+
+        private final Optional<ObservedGroup> group;
+        private long pollEvent = Records.NONE;
+        private long pollNanos;
+
+        Waiter(Supplier<String> name, Optional<ObservedGroup> group) {
+            this.name = name;
+            this.group = group;
+        }
+
+        public Optional<ObservedGroup> group() {
+            return group;
+        }
+
+        void polled(long event, long nanos) {
+            pollEvent = event;
+            pollNanos = nanos;
+        }
+    }
 
     /**
      * One wait for a record.
@@ -68,7 +88,7 @@ public final class ReadDelay {
     public record Wait(Waiter waiter, int row, long pollEvent, long fromNanos, long toNanos, long nanos) {
         /** Returns, for example, {@code consumer 4} or {@code group orders}. */
         public String consumer() {
-            return waiter.name().get();
+            return waiter.name.get();
         }
 
         public long millis() {
@@ -83,9 +103,10 @@ public final class ReadDelay {
         }
     }
 
-    /** Starts a period with an event and at an offset, which may be {@link Event#UNKNOWN_OFFSET}. */
-    ReadDelay(Waiter consumer, Records records, EventTimes times, long startOffset, long startEvent) {
+    /** Starts a period with an event. */
+    ReadDelay(Waiter consumer, PartitionCursor cursor, Records records, EventTimes times, long startEvent) {
         this.consumer = consumer;
+        this.cursor = cursor;
         this.records = records;
         this.times = times;
         int row = records.size();
@@ -93,7 +114,6 @@ public final class ReadDelay {
             row--;
         }
         this.firstRow = row;
-        this.nextOffset = startOffset;
     }
 
     /** Notes a record of the current poll. */
@@ -109,8 +129,8 @@ public final class ReadDelay {
         }
     }
 
-    /** Ends the current poll, whose last record has the given offset. */
-    void polled(Event poll, long lastOffset, List<HarnessPause> pauses) {
+    /** Ends the current poll. */
+    void polled(Event poll, List<HarnessPause> pauses) {
         boolean catchingUp = pollHasBacklog && received.isEmpty();
         int row = catchingUp ? firstAcknowledged(poll.index(), any -> true) : oldestRow;
         if (row != Records.NONE && (records.completed(row) < datedEvent || poll.time() - datedNanos > longestNanos)) {
@@ -124,9 +144,6 @@ public final class ReadDelay {
         }
         if (catchingUp) {
             backlogNanos = poll.time();
-        }
-        if (lastOffset != Event.UNKNOWN_OFFSET) {
-            nextOffset = Math.max(nextOffset, lastOffset + 1);
         }
         oldestRow = Records.NONE;
         oldestEvent = Long.MAX_VALUE;
@@ -171,9 +188,10 @@ public final class ReadDelay {
     }
 
     /** Ends the period with the consumer's last poll. */
-    void end(long pollEvent, long pollNanos) {
-        endEvent = pollEvent;
-        endNanos = pollNanos;
+    void end() {
+        endEvent = consumer.pollEvent;
+        endNanos = consumer.pollNanos;
+        endOffset = cursor.reached();
     }
 
     /**
@@ -184,11 +202,11 @@ public final class ReadDelay {
      * @param deletedNanos the time at which the topic was deleted, or {@link Long#MAX_VALUE}
      */
     Stream<Wait> waits(IntPredicate exists, long deletedNanos, List<HarnessPause> pauses) {
-        int awaited = nextOffset == Event.UNKNOWN_OFFSET
+        int awaited = endOffset == Event.UNKNOWN_OFFSET
                 ? Records.NONE
                 : firstAcknowledged(
                         endEvent,
-                        row -> records.offset(row) >= nextOffset && !received.get(row - firstRow) && exists.test(row));
+                        row -> records.offset(row) >= endOffset && !received.get(row - firstRow) && exists.test(row));
         return Stream.concat(
                         waits.stream(),
                         awaited == Records.NONE ? Stream.empty() : Stream.of(waited(awaited, endEvent, endNanos)))

@@ -1,49 +1,25 @@
 package io.sunder.histories.check.index;
 
-import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.check.position.PositionSteps;
+import io.sunder.histories.check.position.TrackedConsumer;
 import io.sunder.histories.history.EventType;
-import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
-import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.ReplicaLogs;
-import io.sunder.histories.history.read.TruncatedPosition;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
-import java.util.List;
 import java.util.function.IntFunction;
 
-/** Adds what clients read to the indexes of the partitions: polled records, end offsets and the logs of replicas. */
-final class ReadIndexer {
+/** Adds leader epochs, end offsets, the logs of replicas and the start of a final read to the indexes. */
+final class ReadIndexer implements PositionSteps {
     private final IntFunction<PartitionIndex> partitions;
-    private final PartitionIds partitionIds;
-    private final Transactions transactions;
-    private final Groups groups;
     private final FinalReads finalReads;
-    private final ReadDelays delays;
-    private final Long2ObjectOpenHashMap<Reader> readers = new Long2ObjectOpenHashMap<>();
-    private boolean inGroups;
     private long okPolls;
     private boolean hasPolledRecords;
 
-    ReadIndexer(
-            IntFunction<PartitionIndex> partitions,
-            PartitionIds partitionIds,
-            Transactions transactions,
-            Groups groups,
-            FinalReads finalReads,
-            ReadDelays delays) {
+    ReadIndexer(IntFunction<PartitionIndex> partitions, FinalReads finalReads) {
         this.partitions = partitions;
-        this.partitionIds = partitionIds;
-        this.transactions = transactions;
-        this.groups = groups;
         this.finalReads = finalReads;
-        this.delays = delays;
-    }
-
-    void header(HistoryHeader header) {
-        inGroups = header.judgedBy().assignment() != Assignment.ASSIGN;
     }
 
     void invokedEndOffsets(Event event, OpenOperation operation) {
@@ -55,60 +31,12 @@ final class ReadIndexer {
         }
     }
 
-    /** Indexes the records that a poll returned. They count as read even if the reader's own transaction aborts. */
-    void completedPolls(Event event, OpenOperation operation, int transaction) {
-        if ((groups.any() || event.ranges() > 0) && operation.polls()) {
-            groups.polled(event, operation, transaction);
-        }
-        groups.consumed(event, operation, transaction);
-        if (!event.truncated().isEmpty()) {
-            indexTruncations(event);
-        }
-        boolean ok = event.type() == EventType.OK;
-        if (event.groups() > 0) {
+    @Override
+    public void polled(TrackedConsumer consumer, Event event, OpenOperation operation) {
+        if (event.groups() > 0 || (event.type() == EventType.OK && event.kind() == OperationKind.POLL)) {
             okPolls++;
-            hasPolledRecords = true;
-            indexPolledRecords(event, delays.consumer(event.process()), ok ? transaction : Records.NONE, ok);
-            indexEpochStarts(event);
-        } else if (ok && event.kind() == OperationKind.POLL) {
-            okPolls++;
-            reader(event.process()).onEmptyPoll(event.index());
-        } else if (!ok && operation.polls() && mayHaveMoved(event, operation)) {
-            Reader reader = readers.get(event.process());
-            if (reader != null) {
-                reader.onUnknownPosition(event.index());
-            }
         }
-        if (operation.polls()) {
-            delays.consumer(event.process()).polled(event.index(), event.time());
-        }
-    }
-
-    private void indexPolledRecords(Event event, ReadDelays.Consumer consumer, int transaction, boolean kept) {
-        Reader reader = groups.shares(event.process()) ? null : reader(event.process());
-        for (int group = 0; group < event.groups(); group++) {
-            int partition = event.groupPartition(group);
-            PartitionIndex index = partitions.apply(partition);
-            ReadDelay delay = consumer.delay(event, group);
-            if (reader == null) {
-                readInAnyOrder(index, event, group, delay);
-            } else {
-                reader.polled(index, partition, event, group, transactions, transaction, kept, delay);
-            }
-            delay.polled(event, event.groupLastOffset(group), delays.pauses());
-        }
-    }
-
-    private void indexTruncations(Event event) {
-        for (TruncatedPosition reported : event.truncated()) {
-            int partition = partitionIds.id(reported.partition());
-            if (reader(event.process()).onTruncation(partitions.apply(partition), partition, reported, event.index())) {
-                groups.truncated(event.process(), partition);
-            }
-        }
-    }
-
-    private void indexEpochStarts(Event event) {
+        hasPolledRecords |= event.groups() > 0;
         for (int i = 0; i < event.leaderEpochs(); i++) {
             partitions
                     .apply(event.leaderEpochPartition(i))
@@ -118,41 +46,10 @@ final class ReadIndexer {
         }
     }
 
-    /** Indexes the records of a share group member, without order or gap tracking. */
-    private static void readInAnyOrder(PartitionIndex index, Event event, int group, ReadDelay delay) {
-        Records records = index.records();
-        for (int i = event.groupStart(group); i < event.groupEnd(group); i++) {
-            if (event.recordOffset(i) == Event.UNKNOWN_OFFSET) {
-                delay.received(records.readWithoutOffset(event.recordValue(i), event.index()));
-            } else {
-                delay.received(records.read(event.recordOffset(i), event.recordValue(i), event.index(), 0));
-                index.sawEndOffset(event.recordOffset(i) + 1);
-            }
-        }
-    }
-
-    /**
-     * Returns whether an unsuccessful operation may have moved the reader. A failed poll reads nothing, but an aborted
-     * transaction that does not list its polls may have read records.
-     */
-    private static boolean mayHaveMoved(Event event, OpenOperation operation) {
-        return event.type() == EventType.INFO || (operation.kind() == OperationKind.TXN && !event.hasPollResults());
-    }
-
-    void assigned(Event event, OpenOperation operation) {
-        groups.assigned(event, operation);
-        Reader reader = reader(event.process());
-        if (event.type() == EventType.FAIL) {
-            return;
-        }
-        if (event.type() == EventType.INFO) {
-            reader.onUnknownPosition(event.index());
-            return;
-        }
-        delays.assigned(event);
-        reader.assigned(event, operation.kind() == OperationKind.SUBSCRIBE);
-        if (event.seekToBeginning()) {
-            finalReads.onSeekToBeginning(event.process(), event.index(), reader.highestOffset());
+    @Override
+    public void assigned(TrackedConsumer consumer, Event event) {
+        if (consumer.seekEvent() == event.index()) {
+            finalReads.onSeekToBeginning(consumer.process(), event.index(), consumer.highestOffsets());
         }
     }
 
@@ -219,28 +116,8 @@ final class ReadIndexer {
         }
     }
 
-    private Reader reader(long process) {
-        Reader reader = readers.get(process);
-        if (reader == null) {
-            reader = new Reader(process, inGroups);
-            readers.put(process, reader);
-        }
-        return reader;
-    }
-
-    List<FinalReads.Reread> rereads() {
-        return readers.values().stream()
-                .flatMap(reader -> reader.reread().stream())
-                .toList();
-    }
-
     boolean hasPolledRecords() {
         return hasPolledRecords;
-    }
-
-    long fetchedAfterEvent(long process, long pollEvent) {
-        Reader reader = readers.get(process);
-        return reader == null ? Records.NONE : reader.fetchedAfterEvent(pollEvent);
     }
 
     long okPolls() {

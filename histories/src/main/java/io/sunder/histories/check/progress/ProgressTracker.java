@@ -1,5 +1,6 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.check.position.PositionSteps;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.event.FaultEvent;
@@ -60,7 +61,7 @@ public final class ProgressTracker implements HistoryVisitor {
     public ProgressTracker(PartitionIds partitionIds, ClientNames clients) {
         this.clients = clients;
         this.transactions = new TransactionProgress(period, clients);
-        this.reads = new ReadProgress(period, clients, this::partition);
+        this.reads = new ReadProgress(period, clients, this::partition, partitions::size);
         this.partitionIds = partitionIds;
         this.requests = new RequestProgress(period, partitionIds);
     }
@@ -83,9 +84,8 @@ public final class ProgressTracker implements HistoryVisitor {
         if (ok) {
             acknowledged(event, operation);
         }
-        if (operation.polls()) {
-            firstRecordEvent = event.groups() > 0 ? Math.min(firstRecordEvent, event.index()) : firstRecordEvent;
-            reads.polled(event, operation, partitions.size());
+        if (event.groups() > 0) {
+            firstRecordEvent = Math.min(firstRecordEvent, event.index());
         }
         switch (operation.kind()) {
             case SEND -> {
@@ -118,8 +118,6 @@ public final class ProgressTracker implements HistoryVisitor {
 
     private void succeeded(Event event, OpenOperation operation) {
         switch (operation.kind()) {
-            case ASSIGN -> reads.assigned(event);
-            case SUBSCRIBE -> reads.subscribed(event);
             case END_OFFSETS -> endOffsets(event, operation);
             case OPEN_TRANSACTIONS -> stableOffsets.described(event);
             default -> {}
@@ -146,13 +144,12 @@ public final class ProgressTracker implements HistoryVisitor {
     @Override
     public void crashed(Event event) {
         requests.terminated(event.process());
-        reads.terminated(event.process());
         transactions.terminated(event.process());
     }
 
-    @Override
-    public void rebalanced(Event event) {
-        reads.rebalanced(event);
+    /** Returns the receiver of the consumers' steps, which measures their progress. */
+    public PositionSteps reads() {
+        return reads;
     }
 
     @Override

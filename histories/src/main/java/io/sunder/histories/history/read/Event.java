@@ -356,6 +356,17 @@ public final class Event {
         return groupLastOffsets[group];
     }
 
+    /** Returns the lowest offset among the records of a group, or {@link #UNKNOWN_OFFSET} if none has an offset. */
+    public long groupLowestOffset(int group) {
+        long lowest = UNKNOWN_OFFSET;
+        for (int i = groupStart(group); i < groupEnd(group); i++) {
+            if (recordOffsets[i] != UNKNOWN_OFFSET && (lowest == UNKNOWN_OFFSET || recordOffsets[i] < lowest)) {
+                lowest = recordOffsets[i];
+            }
+        }
+        return lowest;
+    }
+
     /** Returns the total number of records in all polled groups, or in all logs of a replica read. */
     public int records() {
         return records;

@@ -1,16 +1,18 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.check.position.PartitionCursor;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The position of a consumer, or of a group, in one partition, and the polls that did not advance it. */
-final class ReadPosition {
+/** The polls that did not advance the cursor of a consumer, or of a group, in one partition. */
+final class CursorProgress {
     private static final long NO_OWNER = -1;
 
     private final String reader;
+    private final PartitionCursor cursor;
     private final PartitionActivity partition;
 
     /** The polls while a record at or beyond the position had been acknowledged. */
@@ -24,7 +26,8 @@ final class ReadPosition {
 
     private final QuietPeriod period;
 
-    private long nextOffset = Event.UNKNOWN_OFFSET;
+    /** The end of the log at the first poll, where the reader may have started if its cursor is unknown. */
+    private long latestStart = Event.UNKNOWN_OFFSET;
 
     /** The offset after the last record whose delivery was an advance. */
     private long reachedOffset;
@@ -44,11 +47,14 @@ final class ReadPosition {
     private long newestAtLastPass = Event.UNKNOWN_OFFSET;
     private boolean skips;
 
-    private boolean known;
+    /** A group that does not reset to the end of the log must receive what is written after its first poll. */
+    private boolean startsWithinLog;
+
     private long owner = NO_OWNER;
     private long assignedEvent;
 
-    ReadPosition(String reader, PartitionActivity partition, QuietPeriod period) {
+    CursorProgress(String reader, PartitionCursor cursor, PartitionActivity partition, QuietPeriod period) {
+        this.cursor = cursor;
         this.reader = reader;
         this.partition = partition;
         this.period = period;
@@ -58,29 +64,14 @@ final class ReadPosition {
     }
 
     /** Starts anew, because the client has asked for the records again. */
-    void seekToBeginning() {
-        moveTo(0);
+    void restart() {
         reachedOffset = 0;
         passedOffset = 0;
         rewoundEvent = -1;
     }
 
-    /** Moves the position without an advance, as a rebalance does. */
-    void moveTo(long offset) {
-        nextOffset = offset;
-        known = true;
-    }
-
-    /**
-     * Records that a group starts at its committed offset or at the log start offset. Unlike one that resets to the end
-     * of the log, it must receive the records that are written after its first poll, even if its position is not
-     * recorded.
-     */
-    void startsWithinLog() {
-        known = true;
-    }
-
-    void assignedBy(Event rebalance) {
+    void assignedBy(Event rebalance, boolean resetsToEarliest) {
+        startsWithinLog = resetsToEarliest;
         owner = rebalance.process();
         assignedEvent = rebalance.index();
         whileUnassigned.advanced(rebalance.time());
@@ -98,11 +89,9 @@ final class ReadPosition {
 
     /** Records a delivery. The members of a share group receive records in any order. */
     void delivered(long lastOffset, Event poll, boolean inOrder) {
-        long next =
-                lastOffset == Event.UNKNOWN_OFFSET || lastOffset == Long.MAX_VALUE ? Long.MAX_VALUE : lastOffset + 1;
+        long next = PartitionCursor.after(lastOffset);
         skips = false;
         newestAtLastPass = Event.UNKNOWN_OFFSET;
-        moveTo(inOrder ? next : Math.max(next, nextOffset));
         if (!inOrder || next == Long.MAX_VALUE || reaches(next, poll.index())) {
             advanced(poll.time());
         }
@@ -150,7 +139,8 @@ final class ReadPosition {
 
     /** Returns the first offset whose delivery would be an advance. */
     private long awaitedOffset() {
-        return period.contains(rewoundEvent) ? Math.max(nextOffset, reachedOffset) : nextOffset;
+        long next = cursor.next() == Event.UNKNOWN_OFFSET ? latestStart : cursor.next();
+        return period.contains(rewoundEvent) ? Math.max(next, reachedOffset) : next;
     }
 
     private void advanced(long nanos) {
@@ -166,8 +156,8 @@ final class ReadPosition {
      * @param busy whether the backlog of a partition filled the poll; see {@link PollLoad}
      */
     void polled(Event event, long invokeNanos, boolean assignmentsRecorded, boolean busy) {
-        if (nextOffset == Event.UNKNOWN_OFFSET) {
-            nextOffset = partition.highestOffset() + 1; // the consumer may start at the end of the log
+        if (latestStart == Event.UNKNOWN_OFFSET) {
+            latestStart = partition.highestOffset() + 1;
         }
         long awaited = awaitedOffset();
         if (partition.highestOffset() < awaited) {
@@ -181,6 +171,7 @@ final class ReadPosition {
         if (assignmentsRecorded && owner == NO_OWNER) {
             whileUnassigned.failed(event.time(), event);
         }
+        boolean known = startsWithinLog || cursor.next() != Event.UNKNOWN_OFFSET;
         boolean certain = known && (awaited > 0 || partition.startsAtZero());
         if (certain && !busy && (owner == NO_OWNER || owner == event.process()) && partition.isAvailableFrom(awaited)) {
             whileAvailable.failed(event.time(), event);
@@ -189,7 +180,7 @@ final class ReadPosition {
 
     /** Returns the stall, if another reader proved that there was a record to receive. */
     Optional<StalledService> stall(Service allDeliveries) {
-        if (nextOffset == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(awaitedOffset())) {
+        if (awaitedOffset() == Event.UNKNOWN_OFFSET || !partition.wasReadFrom(awaitedOffset())) {
             return Optional.empty();
         }
         Supplier<String> description = () -> reader + " received none of the records of " + partition.name()

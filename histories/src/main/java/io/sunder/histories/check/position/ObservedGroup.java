@@ -1,34 +1,28 @@
-package io.sunder.histories.check.index;
+package io.sunder.histories.check.position;
+
+import io.sunder.histories.check.timeline.EventIndex;
+import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 
 /** A consumer group or share group and its membership. */
 public final class ObservedGroup {
     String name;
     int members;
-    long changedAt = Records.NONE;
+    long changedAt = EventIndex.NONE;
     boolean rebalancesRecorded;
-    boolean commits;
-
-    /** Whether a member's client library commits by itself. The history then lacks these commits. */
     boolean autoCommits;
 
-    /** Whether a member starts at the log start offset if the group has no committed offset. */
-    boolean resetsToEarliest;
+    /** The first subscription, or the last one that sought the beginning. */
+    long subscribedEvent = EventIndex.NEVER;
 
-    /** Whether each operation of a member lists the rebalances between its polls. */
-    boolean logsRebalances;
+    final Int2ObjectOpenHashMap<PartitionCursor> cursors = new Int2ObjectOpenHashMap<>();
 
     ObservedGroup(String name) {
         this.name = name;
     }
 
-    void joined(long event) {
-        members++;
-        changedAt = event;
-    }
-
-    void left(long event) {
-        members--;
-        changedAt = event;
+    /** Returns how far the group has come in a partition. */
+    public PartitionCursor cursor(int partition) {
+        return cursors.computeIfAbsent(partition, PartitionCursor::new);
     }
 
     /** Returns the id of the group; empty if the history does not name it. */
@@ -46,7 +40,7 @@ public final class ObservedGroup {
         return rebalancesRecorded;
     }
 
-    /** Returns whether a member's client library commits by itself. */
+    /** Returns whether a member's client library commits by itself. The history then lacks these commits. */
     public boolean autoCommits() {
         return autoCommits;
     }
