@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** A line-oriented log written by a Kafka client or a log inspection tool. Several logs are merged into one history. */
 abstract non-sealed class ClientLog extends ImportFormat {
+    private static final Pattern PART_OF_RECORD = Pattern.compile(
+            "\"(?:offset|minOffset|payload)\" ?:|Partition:\\d+\\W+Offset:\\d|Wrote partition \\d+ at | on p=\\d+ at o=");
+
     ClientLog(String name, String description, String source) {
         super(name, description, source);
     }
@@ -24,6 +28,16 @@ abstract non-sealed class ClientLog extends ImportFormat {
     /** Returns whether the times in the log are the timestamps of its records, and not the times of their reads. */
     boolean hasRecordTimes() {
         return false;
+    }
+
+    /** Returns whether a last line that has no newline is certainly not cut. The tools end each line. */
+    boolean isWhole(String line) {
+        return false;
+    }
+
+    /** Returns whether a line without an entry has a part of a record, as it does if two outputs are interleaved. */
+    static boolean mentionsRecord(String line) {
+        return PART_OF_RECORD.matcher(line).find();
     }
 
     /** Reads one file from its first line to its last. */

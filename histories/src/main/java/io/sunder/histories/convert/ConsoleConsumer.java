@@ -23,6 +23,8 @@ final class ConsoleConsumer extends ClientLog {
 
     private static final Pattern BEGINNING = Pattern.compile(FIELD + "(?:\\D.*)?");
 
+    private static final Pattern TOTAL = Pattern.compile("Processed a total of (\\d+) messages");
+
     ConsoleConsumer() {
         super(
                 "kafka-console-consumer",
@@ -55,6 +57,7 @@ final class ConsoleConsumer extends ClientLog {
         private final Pattern line;
         private final boolean hasRecordKeys;
         private boolean started;
+        private long records;
 
         Records(List<String> firstLines) {
             List<String> recordLines = firstLines.stream()
@@ -80,11 +83,20 @@ final class ConsoleConsumer extends ClientLog {
 
         @Override
         public Optional<Entry> read(String printed) {
+            Matcher total = TOTAL.matcher(printed);
+            if (total.matches()) {
+                long logged = records;
+                records = 0;
+                return Entry.of(
+                        Entry.UNTIMED,
+                        sink -> sink.counted("consumed records", Long.parseLong(total.group(1)), logged));
+            }
             // After the first record, unknown text may be a part of a value.
             if (!isRecord(printed) && (!started || ToolNotices.matches(printed))) {
                 return Optional.empty();
             }
             started = true;
+            records++;
             String text = printed.stripLeading();
             Matcher found = line.matcher(text);
             if (!BEGINNING.matcher(text).matches() || !found.matches()) {

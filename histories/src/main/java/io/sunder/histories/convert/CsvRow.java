@@ -154,11 +154,9 @@ record CsvRow(
                 }
             }
         }
-        if (quoted) {
-            throw new MalformedEventException("ends within a quoted field");
-        }
         if (previous >= 0) {
-            fields.add(field.toString());
+            throw new MalformedEventException(
+                    quoted ? "ends within a quoted field" : "ends without a newline, so it may be cut");
         }
         return fields;
     }

@@ -53,6 +53,11 @@ final class DumpedLog extends ClientLog {
     }
 
     @Override
+    boolean isWhole(String line) {
+        return DumpedSegment.isWhole(line.stripLeading());
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return new Dump();
     }

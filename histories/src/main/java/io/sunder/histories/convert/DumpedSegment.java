@@ -67,6 +67,9 @@ final class DumpedSegment {
     private final List<LogBatch> batches = new ArrayList<>();
     private Optional<LogBatch> batch = Optional.empty();
     private long printedInBatch;
+    /** The first batch, other than the last, that has fewer lines than records. */
+    private Optional<LogBatch> shortBatch = Optional.empty();
+
     /** Whether the lines up to the next batch belong to one that the tool could not read. */
     private boolean inUnreadableBatch;
 
@@ -90,6 +93,16 @@ final class DumpedSegment {
     /** Returns whether a line is a message of the tool or the JVM that says nothing about the records. */
     static boolean isRemark(String text) {
         return REMARK.matcher(text).matches() || ToolNotices.matches(text);
+    }
+
+    /** Returns whether a line has all fields of a batch, or all bytes of a record. */
+    static boolean isWhole(String text) {
+        Matcher line = RECORD.matcher(text);
+        if (!line.matches()) {
+            return BATCH.matcher(text).matches();
+        }
+        String payload = line.group("payload");
+        return line.group("marker") != null || (payload != null && !isInexact(payload, line.group("size")));
     }
 
     /** Returns whether the line describes the segment. */
@@ -141,6 +154,9 @@ final class DumpedSegment {
         payloadMayContinue = false;
         possibleFailure = Optional.empty();
         LogBatch next = header(line);
+        if (shortBatch.isEmpty()) {
+            shortBatch = batch.filter(previous -> printedInBatch < previous.records());
+        }
         if (startOffset.isEmpty()) { // an excerpt
             endOffset = next.firstOffset();
             startOffset = OptionalLong.of(endOffset);
@@ -283,6 +299,11 @@ final class DumpedSegment {
             sink.missing(MissingEvidence.of(
                     "the end of " + partition, "a dump ends within a batch, at offset " + endOffset));
         }
+        shortBatch
+                .filter(any -> printedEndOffset > 0)
+                .ifPresent(first -> sink.missing(MissingEvidence.of(
+                        "a part of " + partition,
+                        "the dump omits records of the batch at offset " + first.firstOffset())));
         endBatch();
         alarms.forEach(sink::alarm);
         possibleFailure.ifPresent(sink::alarm);

@@ -42,6 +42,11 @@ final class KcatJson extends ClientLog {
     }
 
     @Override
+    boolean isWhole(String line) {
+        return line.stripTrailing().endsWith("}");
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         PollGrouper polls = new PollGrouper(name());
         return text -> endOffset(text)

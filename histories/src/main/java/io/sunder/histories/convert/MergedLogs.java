@@ -15,7 +15,6 @@ import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.PartitionName;
-import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.IOException;
 import java.time.Instant;
@@ -59,6 +58,7 @@ final class MergedLogs {
     private final Map<Log, Long> newestRecordNanos = new HashMap<>();
 
     private ImportIndex index;
+    private boolean hasCutReadBack;
     private long firstNanos = Long.MAX_VALUE;
 
     /** A log to merge, with its first non-blank lines. */
@@ -68,7 +68,7 @@ final class MergedLogs {
         }
 
         OpenLog open() throws IOException {
-            return new OpenLog(source, format.reader(firstLines));
+            return new OpenLog(source, format, firstLines);
         }
 
         /** Passes all entries to a listener. */
@@ -155,6 +155,7 @@ final class MergedLogs {
             String origin = first.format().source();
             throw first.source().error(0, "contains no record that was sent or read; it should come from " + origin);
         }
+        out.end();
         return new ImportResult(out.count(), index.notes().messages());
     }
 
@@ -176,6 +177,7 @@ final class MergedLogs {
             header.withObject("imported")
                     .put("started", Instant.EPOCH.plusNanos(firstNanos).toString());
         }
+        header.withObject("expect").put("end", true);
         if (index.sends().isEmpty()) {
             header.withObject("expect").put("sends", false);
         }
@@ -208,11 +210,8 @@ final class MergedLogs {
                 index.note(log.source().name() + ": " + open.skippedLines()
                         + " line(s) are not about records and were skipped");
             }
-            open.compressionProblem()
-                    .or(() -> Optional.of("the last line is truncated and was ignored")
-                            .filter(why -> open.isTruncated()))
-                    .ifPresent(why -> index.missing(
-                            MissingEvidence.of("the end of " + log.source().name(), why)));
+            open.missing().forEach(index::missing);
+            hasCutReadBack |= log.isReadBack() && !open.missing().isEmpty();
         }
     }
 
@@ -282,14 +281,14 @@ final class MergedLogs {
         }
     }
 
-    /** The lists together are a complete read, unless all of them are declared partial. */
+    /** The lists together are a complete read, unless all of them are declared partial, or one is cut. */
     private void readBack() throws IOException {
         List<Log> lists = logs.stream().filter(Log::isReadBack).toList();
         if (lists.isEmpty()) {
             return;
         }
-        ReadBackEvents events =
-                new ReadBackEvents(index, out, lists.stream().anyMatch(list -> list.format() == ValueList.READ));
+        ReadBackEvents events = new ReadBackEvents(
+                index, out, !hasCutReadBack && lists.stream().anyMatch(list -> list.format() == ValueList.READ));
         for (Log list : lists) {
             events.startList();
             list.report(events);

@@ -4,27 +4,33 @@ import io.sunder.histories.convert.ClientLog.Entry;
 import io.sunder.histories.convert.merge.ImportListener;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.MalformedEventException;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** A log that is being imported, with a lookahead of one entry. */
 final class OpenLog implements Closeable {
     private final LogLines lines;
+    private final ClientLog format;
     private final ClientLog.Reader reader;
     private Optional<Entry> next = Optional.empty();
     private long nanos = Entry.UNTIMED;
     private long skippedLines;
+    private long firstDamagedLine;
     private boolean truncated;
     private boolean ended;
 
-    OpenLog(HistorySource source, ClientLog.Reader reader) throws IOException {
+    OpenLog(HistorySource source, ClientLog format, List<String> firstLines) throws IOException {
         this.lines = new LogLines(source);
-        this.reader = reader;
+        this.format = format;
+        this.reader = format.reader(firstLines);
     }
 
     /** Returns the next entry without consuming it, or empty at the end of the log. */
@@ -48,11 +54,21 @@ final class OpenLog implements Closeable {
     private Optional<Entry> readEntry() {
         try {
             while (lines.next()) {
-                Optional<Entry> entry = lines.text().isBlank() ? Optional.empty() : reader.read(lines.text());
+                String text = lines.text();
+                if (text.isBlank()) {
+                    continue;
+                } else if (!lines.isTerminated()
+                        && (lines.content.truncation().get().isPresent() || !format.isWhole(text))) {
+                    truncated = true;
+                    break;
+                }
+                Optional<Entry> entry = reader.read(text);
                 if (entry.isPresent()) {
                     return entry;
+                } else if (firstDamagedLine == 0 && ClientLog.mentionsRecord(text)) {
+                    firstDamagedLine = lines.line;
                 }
-                skippedLines += lines.text().isBlank() ? 0 : 1;
+                skippedLines++;
             }
         } catch (IOException e) {
             throw lines.source.unreadable(lines.line, e);
@@ -89,14 +105,22 @@ final class OpenLog implements Closeable {
         return skippedLines;
     }
 
-    /** Returns whether the last line was ignored because it is invalid and has no newline. */
-    boolean isTruncated() {
-        return truncated;
-    }
-
-    /** Returns why a compressed log could not be read completely, if so. Call this at the end of the log. */
-    Optional<String> compressionProblem() {
-        return lines.content.truncation().get();
+    /** Returns what could not be read. Call this at the end of the log. */
+    List<MissingEvidence> missing() {
+        List<MissingEvidence> missing = new ArrayList<>();
+        String name = lines.source.name();
+        lines.content
+                .truncation()
+                .get()
+                .or(() -> Optional.of("the last line has no newline, so it may be cut and was ignored")
+                        .filter(why -> truncated))
+                .ifPresent(why -> missing.add(MissingEvidence.of("the end of " + name, why)));
+        if (firstDamagedLine > 0) {
+            missing.add(MissingEvidence.of(
+                    "a part of " + name,
+                    "line " + firstDamagedLine + " mentions a record, but is not in the format of the file"));
+        }
+        return missing;
     }
 
     @Override

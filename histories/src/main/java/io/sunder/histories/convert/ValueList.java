@@ -25,6 +25,12 @@ final class ValueList extends ClientLog {
         return false;
     }
 
+    /** People write such lists, often without a last newline. */
+    @Override
+    boolean isWhole(String line) {
+        return true;
+    }
+
     @Override
     Reader reader(List<String> firstLines) {
         return line -> {

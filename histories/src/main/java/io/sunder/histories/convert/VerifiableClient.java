@@ -36,6 +36,11 @@ final class VerifiableClient extends ClientLog {
     }
 
     @Override
+    boolean isWhole(String line) {
+        return line.stripTrailing().endsWith("}");
+    }
+
+    @Override
     Reader reader(List<String> firstLines) {
         return new Events();
     }
@@ -44,8 +49,10 @@ final class VerifiableClient extends ClientLog {
         /** Each file has one client, so a fixed name suffices. */
         private static final String CLIENT = "consumer";
 
-        /** Whether individual records were logged since the previous poll. Otherwise only their number is known. */
-        private boolean hasRecords;
+        /** The number of records that were logged individually since the previous poll. */
+        private long records;
+
+        private long acknowledgements;
 
         @Override
         public Optional<Entry> read(String text) {
@@ -59,7 +66,20 @@ final class VerifiableClient extends ClientLog {
             }
             long nanos = event.number("timestamp") * Entry.NANOS_PER_MS;
             return switch (event.text("name")) {
-                case "producer_send_success" -> Entry.of(nanos, acknowledged(event));
+                case "producer_send_success" -> {
+                    acknowledgements++;
+                    yield Entry.of(nanos, acknowledged(event));
+                }
+                case "tool_data" -> {
+                    long logged = acknowledgements;
+                    acknowledgements = 0;
+                    yield Entry.of(
+                            Entry.UNTIMED,
+                            sink -> sink.counted(
+                                    "acknowledgements",
+                                    event.node().path("acked").asLong(0),
+                                    logged));
+                }
                 case "producer_send_error" -> Entry.of(nanos, failed(event));
                 case "record_data" -> Entry.read(nanos, CLIENT, record(event));
                 case "records_consumed" -> Entry.read(nanos, CLIENT, polled(event));
@@ -105,7 +125,7 @@ final class VerifiableClient extends ClientLog {
         }
 
         private Consumer<ImportListener> record(JsonLine event) {
-            hasRecords = true;
+            records++;
             String topicPartition = event.topicPartition();
             long offset = event.number("offset");
             String value = event.value("value", offset);
@@ -118,10 +138,14 @@ final class VerifiableClient extends ClientLog {
         /** Only {@code --verbose} logs individual records. Without it, only the offsets are known. */
         private Consumer<ImportListener> polled(JsonLine event) {
             List<Consumer<ImportListener>> reports = new ArrayList<>();
-            if (!hasRecords) {
+            long logged = records;
+            if (logged == 0) {
                 partitions(event).forEach(partition -> reports.add(offsets(partition)));
+            } else {
+                reports.add(sink -> sink.counted(
+                        "the records of a poll", event.node().path("count").asLong(0), logged));
             }
-            hasRecords = false;
+            records = 0;
             return sink -> {
                 reports.forEach(report -> report.accept(sink));
                 sink.polled(CLIENT);

@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.RequirementsJson;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistoryLines;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +30,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     private final ObjectNode origin;
     private final PolledEpochs epochs = new PolledEpochs();
     private long leftOut;
+    private long lastIndex;
     private boolean originWritten;
 
     private SliceWriter(OutputStream out, Selection selection, HistoryIndex historyIndex, ObjectNode origin) {
@@ -39,7 +41,7 @@ final class SliceWriter implements HistoryLines.Visitor {
     }
 
     /**
-     * Writes a slice.
+     * Writes a slice. It ends with the evidence that the history itself lacks.
      *
      * @param origin describes the source history and the finding; it is added to the header, or to the first event of
      *     a history without a header, because such a history is checked differently
@@ -47,7 +49,11 @@ final class SliceWriter implements HistoryLines.Visitor {
     static void write(Path history, HistoryIndex historyIndex, Selection selection, ObjectNode origin, Path slice)
             throws IOException {
         try (OutputStream out = HistoryLines.create(slice)) {
-            HistoryLines.read(history, new SliceWriter(out, selection, historyIndex, origin));
+            SliceWriter writer = new SliceWriter(out, selection, historyIndex, origin);
+            HistoryLines.read(history, writer);
+            for (MissingEvidence missing : historyIndex.missingEvidence()) {
+                writer.line(missing.row(++writer.lastIndex));
+            }
         }
     }
 
@@ -62,6 +68,7 @@ final class SliceWriter implements HistoryLines.Visitor {
 
     @Override
     public void event(long index, byte[] bytes, int length) throws IOException {
+        lastIndex = index;
         if (!selection.keepsEvent(index)) {
             if (new String(bytes, 0, length, StandardCharsets.ISO_8859_1).contains(PolledEpochs.FIELD)) {
                 epochs.follow(MAPPER.readTree(bytes, 0, length), (partition, value) -> false);

@@ -39,7 +39,7 @@ class DumpRulesTest {
     Path folder;
 
     private ImportRun run(Object... files) throws IOException {
-        return new ImportRun(folder, files);
+        return new ImportRun(folder, files).waived(); // most rules need only one dump
     }
 
     private String check(Object... files) throws IOException {
@@ -358,7 +358,7 @@ class DumpRulesTest {
                         .guarantees()
                         .headline());
         assertEquals(
-                "no guarantee was violated; only one replica was checked, on offsets 0-1 of stock-0",
+                "no guarantee was violated; only one replica was checked, on offsets 0-1 of stock-0; missing evidence was waived",
                 run(twoBatches()).verdict().guarantees().headline());
         assertEquals("unknown", check(dump()));
     }
@@ -366,7 +366,8 @@ class DumpRulesTest {
     @Test
     void severalPassesGiveTheSameVerdict() throws IOException, InterruptedException {
         Verdict verdict = run(twoBatches().idempotent(2, 0), twoBatches()).verdict();
-        HistorySource history = HistorySource.of(folder.resolve("imported.jsonl"));
+        HistorySource history =
+                HistorySource.of(folder.resolve("imported.jsonl")).requiring(verdict.requirements());
         assertEquals(
                 verdict.toJson(),
                 MultiPassCheck.check(history, 10, folder, 1, pass -> {}).toJson());

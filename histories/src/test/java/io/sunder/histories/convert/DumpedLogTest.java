@@ -59,7 +59,7 @@ class DumpedLogTest {
                                 + "\"transactions\":[[3,57,\"abort\"]],\"batches\":[[0,1,3,2,57,0,-1,1700000000001,100,\"data\"],"
                                 + "[2,2,4,1,57,0,-1,1700000000001,102,\"data\"],[3,3,4,1,57,0,-1,1700000000001,103,\"control\"],"
                                 + "[7,7,5,1,57,0,-1,1700000000001,107,\"data\"]]}}"),
-                found.events());
+                found.events().subList(0, 2));
     }
 
     private String findings(String... dumps) throws IOException {

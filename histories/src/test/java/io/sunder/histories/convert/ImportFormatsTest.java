@@ -101,11 +101,15 @@ class ImportFormatsTest {
                     ImportedLogs whole = ImportedLogs.of(folder, "whole", example.get(0));
                     ImportedLogs torn = ImportedLogs.of(
                             folder, "torn", example.get(0) + example.get(1).strip());
-                    int last = whole.events().size();
-                    assertEquals(whole.events(), torn.events().subList(0, last));
+                    assertEquals(
+                            whole.events().stream()
+                                    .filter(event -> !event.startsWith("nemesis"))
+                                    .toList(),
+                            torn.events().stream()
+                                    .filter(event -> !event.startsWith("nemesis"))
+                                    .toList());
                     assertTrue(
-                            torn.events().get(last).startsWith("nemesis info missing-evidence"),
-                            torn.events()::toString);
+                            torn.events().toString().contains("\"what\":\"the end of torn\""), torn.events()::toString);
                 }));
     }
 

@@ -36,7 +36,13 @@ record ImportedLogs(JsonNode header, List<String> events, List<String> notes, St
         List<JsonNode> lines =
                 out.toString().lines().map(line -> JSON.readTree(line)).toList();
         return new ImportedLogs(
-                lines.get(0), lines.stream().skip(1).map(ImportedLogs::row).toList(), result.notes(), out.toString());
+                lines.get(0),
+                lines.subList(1, lines.size()).stream()
+                        .map(ImportedLogs::row)
+                        .filter(row -> !row.startsWith("nemesis info end-of-history"))
+                        .toList(),
+                result.notes(),
+                out.toString());
     }
 
     private static String row(JsonNode row) {

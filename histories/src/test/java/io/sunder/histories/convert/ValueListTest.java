@@ -136,7 +136,7 @@ class ValueListTest {
                 "[2026-01-05 10:00:00,001] ERROR Error processing message, terminating consumer process:",
                 "org.apache.kafka.common.errors.TimeoutException",
                 "SLF4J: Class path contains multiple SLF4J bindings.",
-                "Processed a total of 2 messages"
+                "Processed a total of 0 messages"
             })
     void noticesOfToolsAreNotRecords(String notice) throws IOException {
         assertEquals(

@@ -132,7 +132,7 @@ class VerifiableClientTest {
         String producer = acked(1, 0, 0, 1030) + acked(2, 0, 1, 1031) + acked(3, 0, 2, 1032) + acked(4, 0, 3, 1033);
         ImportedLogs lost = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumed(0, 3, 3, 1040));
         assertEquals("1 lost-write violation", findings(check(lost)));
-        assertTrue(lost.notes().toString().contains("the log does not show which are missing"), lost.notes()::toString);
+        assertTrue(lost.events().toString().contains("missing-evidence"), lost.events()::toString);
         ImportedLogs whole = ImportedLogs.of(folder, "producer.log", producer, "consumer.log", consumed(0, 3, 4, 1040));
         assertEquals("", findings(check(whole)));
         assertTrue(whole.events().toString().contains("{\"t-0\":[[0,1],[1,2],[2,3],[3,4]]}"), whole.events()::toString);

@@ -6,6 +6,7 @@ import io.sunder.histories.convert.merge.DumpedReplica.DumpedRecord;
 import io.sunder.histories.convert.merge.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.event.LogBatch;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.TransactionEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,12 @@ public final class DumpEvents {
         dumps.replicas().forEach(events::replicaRead);
         if (index.hasClientRecords()) {
             events.consumers();
+        }
+        if (!dumps.hasComparedOffsets() && !index.comparesDumpsWithClients()) {
+            index.missing(MissingEvidence.of(
+                    "the dumps",
+                    "no other replica and no client has an offset of " + dumps.name()
+                            + ", so nothing shows that its dump is complete; a dump's directory names its partition"));
         }
     }
 

@@ -66,6 +66,18 @@ public final class DumpedPartition {
         return replicas;
     }
 
+    /** Returns whether two replicas have an offset in common, or are both empty at the same one. */
+    boolean hasComparedOffsets() {
+        return replicas.values().stream()
+                .anyMatch(one -> 1
+                        < replicas.values().stream()
+                                .filter(other -> other.covers(one.startOffset())
+                                        ? one.covers(one.startOffset())
+                                        : other.startOffset() == one.startOffset()
+                                                && other.endOffset() == one.endOffset())
+                                .count());
+    }
+
     /** Returns the name of the file with the first segment of a replica. */
     String file(int replica) {
         return files.getOrDefault(replica, "");

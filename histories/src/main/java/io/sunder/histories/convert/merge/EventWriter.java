@@ -5,6 +5,7 @@ import static io.sunder.histories.convert.merge.ImportedEvents.NODES;
 import io.sunder.histories.convert.merge.ImportedEvents.Polled;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.event.MissingEvidence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,7 +86,8 @@ public final class EventWriter implements ImportListener {
     public void sending(String send, String partition, String value, int producer) {
         String resolved = index.resolveTopic(partition);
         if (!started.add(resolved, value)) {
-            index.note("value(s) that were sent again were omitted, because their reads would be ambiguous");
+            index.missing(MissingEvidence.of(
+                    "values that were sent again", "their reads would be ambiguous, so these sends were omitted"));
             return;
         }
         long process = idle.isEmpty() ? out.newProcess() : idle.pop();
@@ -164,9 +166,10 @@ public final class EventWriter implements ImportListener {
     public void read(String consumer, String partition, long first, long last, long count) {
         String resolved = index.resolveTopic(partition);
         if (index.byOffset().isShort(resolved, first, last, count)) {
-            index.note(
-                    "poll(s) returned fewer records than exist between their first and last offset; the log does not show which are"
-                            + " missing, so the last ones are assumed");
+            index.missing(
+                    MissingEvidence.of(
+                            "the records of polls",
+                            "a poll returned fewer than exist between its first and last offset; the log does not show which, so the last ones are assumed to be absent"));
         }
         index.byOffset()
                 .received(resolved, first, last, count)

@@ -42,6 +42,7 @@ public final class ImportIndex implements ImportListener {
     private final Map<String, DumpedPartition> dumps = new TreeMap<>();
     private final List<Reads> logs = new ArrayList<>();
     private final Set<String> partitions = new TreeSet<>();
+    private final Set<String> ofClients = new TreeSet<>();
     private final Set<String> topics = new TreeSet<>();
     private final ObjectNode contractFields = JsonNodeFactory.instance.objectNode();
     private final ImportNotes notes = new ImportNotes();
@@ -266,6 +267,11 @@ public final class ImportIndex implements ImportListener {
         return hasClientRecords;
     }
 
+    /** Returns whether clients have logged records of a dumped partition, or have listed values of any partition. */
+    boolean comparesDumpsWithClients() {
+        return hasClientRecords && (ofClients.isEmpty() || ofClients.stream().anyMatch(dumps::containsKey));
+    }
+
     public LoggedSends sends() {
         return sends;
     }
@@ -422,6 +428,7 @@ public final class ImportIndex implements ImportListener {
     private String clientPartition(String partition) {
         hasClientRecords = true;
         register(partition);
+        ofClients.add(resolveTopic(partition));
         return resolveTopic(partition);
     }
 

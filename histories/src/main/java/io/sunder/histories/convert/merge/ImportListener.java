@@ -91,6 +91,13 @@ public interface ImportListener {
     /** Reports something that the reader has skipped, cut or guessed, and that could have shown an anomaly. */
     default void missing(MissingEvidence missing) {}
 
+    /** Compares the number of some items that a tool has reported with the number that its log has. */
+    default void counted(String items, long reported, long logged) {
+        if (logged < reported) {
+            missing(MissingEvidence.of(items, "the tool has counted " + reported + ", but its log has only " + logged));
+        }
+    }
+
     /** Adds a note for the user, about something that cannot hide an anomaly. Repeated notes are printed once, with a count. */
     default void note(String note) {}
 }

@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.SourceProfile;
+import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +60,11 @@ public final class ImportedEvents {
     public void copy(ObjectNode event) {
         advanceTo(event.path("time").asLong(0));
         out.row(event.put("index", index++));
+    }
+
+    /** Writes the event that shows the history to be complete. */
+    public void end() {
+        fault(NemesisEvent.END.f(), NemesisEvent.END.json());
     }
 
     /** Writes an informational nemesis event, which neither proves that a fault took effect nor excuses an anomaly. */

@@ -2,10 +2,13 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.SourceProfile;
+import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.LineFeed.LongLineException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -13,6 +16,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
@@ -22,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Splits a history into rows and passes them to a handler. A row is one top-level object of the file: the header or an
- * event. A truncated last row causes a warning, and a malformed row an error. A history in EDN that has no header gets
+ * event. A truncated last row is missing evidence, and a malformed row an error. A history in EDN that has no header gets
  * {@linkplain SourceProfile#jepsenHeader that of Jepsen} as its first row.
  */
 public final class Rows {
@@ -95,13 +99,35 @@ public final class Rows {
         return new Rows(source, handler).read();
     }
 
-    /** Like {@link #read}, but reports an interrupt as a {@code HistoryException}. */
+    /**
+     * Reads all rows for a copy. Like {@link #read}, but a truncation also becomes a last row, so that the copy does
+     * not seem complete. Reports an interrupt as a {@code HistoryException}.
+     */
     public static Optional<String> forEach(HistorySource source, Handler handler) {
+        AtomicLong nextIndex = new AtomicLong();
+        Rows rows = new Rows(source, (row, first) -> handler.row(watchingIndexes(row, nextIndex), first));
         try {
-            return read(source, handler);
+            Optional<String> truncation = rows.read();
+            if (truncation.isPresent()) {
+                rows.row(MissingEvidence.ofTruncation(truncation.get()).row(nextIndex.get()));
+            }
+            return truncation;
         } catch (InterruptedException e) {
             throw source.interrupted();
         }
+    }
+
+    private static JsonParser watchingIndexes(JsonParser row, AtomicLong nextIndex) {
+        return new JsonParserDelegate(row) {
+            @Override
+            public @Nullable JsonToken nextToken() {
+                JsonToken token = super.nextToken();
+                if (token == JsonToken.VALUE_NUMBER_INT && "index".equals(currentName()) && !Tokens.isBig(this)) {
+                    nextIndex.accumulateAndGet(getLongValue() + 1, Math::max);
+                }
+                return token;
+            }
+        };
     }
 
     /** Reads the row at whose START_OBJECT the parser is positioned, without rounding any number. */

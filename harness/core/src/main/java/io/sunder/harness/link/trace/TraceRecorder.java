@@ -83,7 +83,7 @@ public final class TraceRecorder implements AutoCloseable {
      * @param events returns the number of its events so far, without blocking
      * @param onCompleted records the checksum of the completed trace in it
      * @param onLoss tells the user of a gap or an early end, which the trace itself records
-     * @param onUnwritable records why there is no file
+     * @param onUnwritable records why there is no complete file
      */
     public record TracedHistory(
             String identity,
@@ -327,6 +327,7 @@ public final class TraceRecorder implements AutoCloseable {
             LOG.info("protocol trace: {}", summary.describe());
         } catch (IOException | RuntimeException e) {
             LOG.warn("the trace cannot be completed", e);
+            history.onUnwritable().accept("the trace cannot be completed: " + e);
         }
     }
 
