@@ -64,6 +64,7 @@ import java.util.stream.Collectors;
  * contract: a flush-messages=1             the contract of a topic changes; also with not-before=N, or to initial
  * contract: a applied 1 2                  these brokers have applied the last change
  * node: 2 started | node: 2 exited self    the start of a node with an optional incarnation, or its exit with the cause
+ * node: 2 exited harness 1 143 starting    the same with the incarnation and the status, optionally during start-up
  * recovery: {"limit-ms":60000,...}         the state of the cluster after the wait for recovery, as JSON
  * header app.reads=a app.order=per-key     the header field of an application
  * application: {"kind":"catch-up",...}     an event about the application, as JSON
@@ -178,6 +179,10 @@ public final class HistoryText {
             String logDir = parts[0].equals("log-dir-offline") ? ",\"log-dir\":\"disk-a\"" : "";
             String detail = parts[0].equals("started") ? ",\"incarnation\":%s" : ",\"cause\":\"%s\"";
             String cause = parts.length > 1 ? detail.formatted(parts[1]) : "";
+            if (parts.length > 3) {
+                cause += ",\"incarnation\":%s,\"status\":%s,\"starting\":%b"
+                        .formatted(parts[2], parts[3], parts.length > 4);
+            }
             row(
                     "\"observer\"",
                     "info",

@@ -119,8 +119,7 @@ record RecoveryStalls(
     /** A follower that lost its data must copy it again, but the loss of a leader's data may need an operator. */
     private boolean isDamaged(PartitionStatus partition, int node) {
         boolean mayLead = partition.leader().orElse(node) == node;
-        return faults.stream()
-                .filter(RecordedFault::tookEffect)
+        return cluster.nodes().faults().stream()
                 .anyMatch(fault -> mayLead
                         ? fault.effects().on(node, Effect.CORRUPTION, Effect.DATA_LOSS)
                         : fault.effects().on(node, Effect.CORRUPTION) && !wasInSyncAfter(fault, partition, node));

@@ -158,8 +158,7 @@ final class BatchRange {
         Optional<Election> election = history.cluster().partition(first.partition()).leaderChanges().stream()
                 .filter(change -> change.from() == first.broker() && change.observedEvent() >= sentEvent)
                 .findFirst();
-        Optional<String> killed = history.faults().all().stream()
-                .filter(fault -> fault.effects().on(first.broker(), Effect.CRASH))
+        Optional<String> killed = history.cluster().nodes().faultsOn(first.broker(), Effect.CRASH).stream()
                 .filter(fault -> fault.endEventOrNever() > sentEvent)
                 .filter(fault -> election.filter(change -> change.observedEvent() < fault.beginIndex())
                         .isEmpty())

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The facts that all partitions share: the faults and contracts of the history, and the brokers in the metadata. */
 final class RunFacts {
@@ -169,7 +170,7 @@ final class RunFacts {
 
     /** Returns whether a node may have lost records of a partition between two events. */
     boolean mayHaveLostData(String partition, int node, long fromEvent, long toEvent) {
-        return history.faults().all().stream()
+        return history.cluster().nodes().faults().stream()
                 .filter(fault -> fault.beginIndex() <= toEvent && fault.endEventOrNever() >= fromEvent)
                 .anyMatch(fault -> LossyElections.mayDestroyData(history, partition, node, fault));
     }
@@ -183,17 +184,14 @@ final class RunFacts {
         boolean exited = history.cluster().incarnations().exits().stream()
                 .filter(exit -> exit.node() == broker && exit.cause() != ExitCause.HARNESS)
                 .anyMatch(exit -> exit.exitedEvent() <= event);
-        return exited
-                || history.faults().all().stream()
-                        .filter(fault -> fault.beginIndex() <= event)
-                        .anyMatch(fault -> fault.effects().on(broker, Effect.LOG_DIR_MOVE) || mayCrash(fault, broker));
-    }
-
-    /** A node that does not shut down in time is killed, and the fault then has a problem. */
-    private static boolean mayCrash(RecordedFault fault, int broker) {
-        return fault.effects().on(broker, Effect.CRASH, Effect.EXIT, Effect.DATA_LOSS, Effect.CORRUPTION)
-                || (fault.effects().on(broker, Effect.SHUTDOWN)
-                        && fault.problem().isPresent());
+        // A move may have begun without a witness, and the exits of an existing cluster are not recorded.
+        boolean unrecorded = history.cluster().incarnations().of(broker).isEmpty();
+        Stream<RecordedFault> possible = history.faults().all().stream()
+                .filter(fault -> fault.effects().on(broker, Effect.LOG_DIR_MOVE)
+                        || (unrecorded && fault.effects().on(broker, Effect.EXIT)));
+        List<RecordedFault> crashes =
+                history.cluster().nodes().faultsOn(broker, Effect.CRASH, Effect.DATA_LOSS, Effect.CORRUPTION);
+        return exited || Stream.concat(possible, crashes.stream()).anyMatch(fault -> fault.beginIndex() <= event);
     }
 
     /** Returns whether transactional ids may have expired, or been lost, by an event. */
@@ -202,7 +200,7 @@ final class RunFacts {
                 .flatMap(provenance -> provenance.settings().stream())
                 .anyMatch(setting -> setting.name().startsWith("transactional.id.expiration.ms"));
         return expireEarly
-                || history.faults().all().stream()
+                || history.cluster().nodes().faults().stream()
                         .filter(fault -> fault.beginIndex() <= event)
                         .anyMatch(fault -> fault.effects().any(Effect.CLOCK_SKEW)
                                 || fault.effects().any(Effect.DATA_LOSS)

@@ -92,7 +92,7 @@ public final class ShareDeliveries {
 
     /** Returns a fault that may have delayed or dropped fetch responses between two events. */
     private Optional<RecordedFault> disturbance(long fromEvent, long toEvent) {
-        return partition.history().faults().all().stream()
+        return partition.nodes().faults().stream()
                 .filter(fault -> fault.overlaps(fromEvent, toEvent))
                 .filter(fault ->
                         fault.effects().partitionsClients() || fault.effects().any(Effect.PAUSE, Effect.SLOWDOWN))

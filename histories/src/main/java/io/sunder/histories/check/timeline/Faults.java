@@ -86,6 +86,25 @@ public final class Faults {
                     healInvokedEvent);
         }
 
+        /** Returns this fault with other effects, which last until the given event. */
+        RecordedFault withEffects(FaultEffects actual, OptionalLong untilEvent) {
+            return new RecordedFault(
+                    id,
+                    kind,
+                    targets,
+                    beginIndex,
+                    beginTime,
+                    untilEvent,
+                    endTime,
+                    optional,
+                    witness,
+                    witnessTime,
+                    actual,
+                    problem,
+                    witnessEvent,
+                    healInvokedEvent);
+        }
+
         /** Returns the index of the end event, or {@link EventIndex#NEVER} if the fault was not healed. */
         public long endEventOrNever() {
             return endIndex.orElse(EventIndex.NEVER);

@@ -14,13 +14,24 @@ import java.util.TreeSet;
 
 /** Collects the lifetimes of node processes from the observer's {@code node} events. */
 public final class NodeIncarnations {
+    /** How an incarnation ended. Whether its disk or page cache survived is an effect of the fault that ended it. */
+    public enum Ending {
+        /** It shut down, or it was ready and was asked to. It then had to flush and checkpoint its logs. */
+        SHUTDOWN,
+        /** It was killed, it halted, or it was still starting, when Kafka skips {@code BrokerServer.shutdown}. */
+        CRASH,
+        /** It has not ended, or the history has no exit status. */
+        UNKNOWN
+    }
+
     /**
      * One run of a node's process.
      *
      * @param startedEvent index of an event that precedes the start
      * @param exitedEvent index of an event that follows the exit, or {@link EventIndex#NEVER}
+     * @param endedByHarness whether Sunder terminated it, which is assumed if its exit has no cause
      */
-    public record Incarnation(int node, long startedEvent, long exitedEvent) {}
+    public record Incarnation(int node, long startedEvent, long exitedEvent, Ending ending, boolean endedByHarness) {}
 
     /**
      * The end of an incarnation, with a recorded cause.
@@ -46,6 +57,9 @@ public final class NodeIncarnations {
      */
     public record OfflineLogDir(int broker, String name, long asOfEvent, long event) {}
 
+    private static final int SIGKILL_STATUS = 137;
+    private static final int SIGTERM_STATUS = 143;
+
     private final List<OfflineLogDir> offlineLogDirs = new ArrayList<>();
     private final List<Exit> exits = new ArrayList<>();
     private final Set<Integer> controllers = new TreeSet<>();
@@ -58,18 +72,31 @@ public final class NodeIncarnations {
             controllers.add(node);
         }
         if (value instanceof NodeEvent.Started start) {
-            all.put(start.incarnation(), new Incarnation(node, event, EventIndex.NEVER));
+            all.put(start.incarnation(), new Incarnation(node, event, EventIndex.NEVER, Ending.UNKNOWN, false));
         } else if (value instanceof NodeEvent.LogDirOffline offline) {
             offlineLogDirs.add(
                     new OfflineLogDir(node, offline.logDir(), offline.asOf().orElse(event), event));
         } else if (value instanceof NodeEvent.Exited exit) {
             int number = exit.incarnation();
             long startedEvent = all.containsKey(number) ? all.get(number).startedEvent() : EventIndex.NONE;
-            all.put(number, new Incarnation(node, startedEvent, event));
+            boolean byHarness = exit.cause().orElse(ExitCause.HARNESS) == ExitCause.HARNESS;
+            all.put(number, new Incarnation(node, startedEvent, event, ending(exit, byHarness), byHarness));
             exit.cause()
                     .ifPresent(cause -> exits.add(new Exit(
                             node, exit.name(), startedEvent, event, cause, details(exit, cause), exit.exception())));
         }
+    }
+
+    private static Ending ending(NodeEvent.Exited exit, boolean byHarness) {
+        if (exit.starting()) {
+            return Ending.CRASH;
+        }
+        if (exit.status().isEmpty()) {
+            return Ending.UNKNOWN;
+        }
+        int status = exit.status().getAsInt();
+        boolean orderly = byHarness ? status != SIGKILL_STATUS : status == 0 || status == SIGTERM_STATUS;
+        return orderly ? Ending.SHUTDOWN : Ending.CRASH;
     }
 
     private static String details(NodeEvent.Exited exit, ExitCause cause) {

@@ -40,7 +40,7 @@ public final class NodeTimeline {
             List<RecordedFault> allFaults,
             NodeIncarnations incarnations,
             BiFunction<RecordedFault, Effect, Downtime> downtimes) {
-        this.faults = allFaults.stream().filter(RecordedFault::tookEffect).toList();
+        this.faults = ActualFaults.of(allFaults, incarnations);
         this.incarnations = incarnations;
         for (RecordedFault fault : faults) {
             addOutages(fault, Effect.CRASH, Cause.CRASH, downtimes.apply(fault, Effect.CRASH));
@@ -97,7 +97,7 @@ public final class NodeTimeline {
                 .toList();
     }
 
-    /** Returns the faults that took effect, in order of injection. */
+    /** Returns the faults that took effect, in order of injection, with the effects that they actually had. */
     public List<RecordedFault> faults() {
         return faults;
     }

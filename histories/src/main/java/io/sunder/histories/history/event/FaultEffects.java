@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,8 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The effects of a fault and their targets, as recorded in the field {@code effects} of its begin event:
- * {@code {"crash":[2],"data-loss":[2]}}. Only these effects can excuse an anomaly while the fault is active, so they
- * must not list unaffected targets.
+ * {@code {"crash":[2],"data-loss":[2]}}. These effects can excuse an anomaly while the fault is active, so they must
+ * not list unaffected targets. The checker corrects them by the recorded exits of the nodes.
  */
 public final class FaultEffects {
     /** One effect of a fault. Its name in files is the constant in kebab case, such as {@code data-loss}. */
@@ -196,6 +197,16 @@ public final class FaultEffects {
         Map<String, Long> offsets = new TreeMap<>(deletedBefore);
         offsets.putAll(other.deletedBefore);
         return new FaultEffects(both, offsets);
+    }
+
+    /** Returns these effects without those on nodes that fail a test, which takes the effect and the node's id. */
+    public FaultEffects retaining(BiPredicate<Effect, Integer> test) {
+        return affected.entrySet().stream()
+                .map(one -> one.getKey()
+                        .on(one.getValue().stream()
+                                .filter(name -> !one.getKey().onNodes || test.test(one.getKey(), Integer.valueOf(name)))
+                                .toList()))
+                .reduce(deletingBefore(deletedBefore), FaultEffects::and);
     }
 
     /** Returns the value of the field {@code effects}. Effects without targets are omitted. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.sunder.histories.history.StrictJson.Minimum;
+import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -56,6 +57,7 @@ public sealed interface NodeEvent extends ObserverEvent {
      *
      * @param cause empty if the exit is not to be checked
      * @param exception the last error in the node's log, which decides no verdict
+     * @param starting whether it was a restarted broker that had not responded to any request yet
      */
     @JsonTypeName("exited")
     record Exited(
@@ -64,7 +66,8 @@ public sealed interface NodeEvent extends ObserverEvent {
             Role role,
             Optional<ExitCause> cause,
             OptionalInt status,
-            Optional<String> exception)
+            Optional<String> exception,
+            @OmittedIfEmpty boolean starting)
             implements NodeEvent {}
 
     /** A broker has reported one of its log directories as offline. */

@@ -7,6 +7,8 @@ import io.sunder.histories.trace.TraceMessage;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogStartInvariantTest extends TracedRun {
     private static final String FELL =
@@ -45,6 +47,30 @@ class LogStartInvariantTest extends TracedRun {
     void aCrashReturnsToTheLastCheckpoint() {
         fallAfter("nemesis: kill f begin 2\nnemesis: kill f end 2");
         assertLegal();
+    }
+
+    private TraceMessage fallAfterStop(String exit) {
+        return fallAfter("node: 2 started 1\nnemesis: stop f begin 2 ?\nnode: 2 exited harness 1 " + exit
+                + "\nnode: 2 started 2\nnemesis: stop f end 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"143 starting", "137"})
+    void aStopDuringStartUpOrWithATimeoutIsACrash(String exit) {
+        fallAfterStop(exit);
+        assertLegal();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"143", "1"})
+    void aBrokerThatWasReadyMustShutDown(String exit) {
+        assertBroken(fallAfterStop(exit), FELL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill f begin 2 ?", "wipe f begin 2 ?", "error f begin 2 effects exit=2"})
+    void aFaultThatDidNotEndTheBrokerExplainsNothing(String begin) {
+        assertBroken(fallAfter("node: 2 started 1\nnemesis: " + begin + "\nnemesis: kill f end 2"), FELL);
     }
 
     @Test

@@ -148,7 +148,8 @@ public final class NodeJournal implements AutoCloseable {
                         role(node),
                         judged ? Optional.of(cause) : Optional.empty(),
                         judged ? exit.status() : OptionalInt.empty(),
-                        judged ? exit.exception() : Optional.empty()));
+                        judged ? exit.exception() : Optional.empty(),
+                        judged && host.isBroker() && isStarting(node)));
             }
         }
 

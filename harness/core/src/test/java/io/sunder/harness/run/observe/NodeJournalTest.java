@@ -85,6 +85,19 @@ class NodeJournalTest {
         assertThat(events.get(events.size() - 1)).containsEntry("status", status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, false, true", "2, true, false", "101, false, false"})
+    void recordsThatARestartedBrokerWasStoppedBeforeItResponded(int node, boolean served, boolean starting) {
+        responded = served;
+        cluster.node(node).stop();
+        assertThat(events.get(events.size() - 1)).doesNotContainKey("starting");
+
+        cluster.node(node).start();
+        cluster.node(node).stop();
+        assertThat(events.get(events.size() - 1).getOrDefault("starting", false))
+                .isEqualTo(starting);
+    }
+
     @Test
     void aRestartBeforeTheNextPollDoesNotHideAnExit() {
         cluster.exit(2, 1);

@@ -51,8 +51,7 @@ final class RecoveryDeletesLog implements Recognizer {
         return history.cluster().replicas().of(partition).stream()
                 .filter(ReplicaReport::inRecovery)
                 .filter(cut -> history.cluster().nodes().faults().stream()
-                        .anyMatch(fault -> fault.tookEffect()
-                                && fault.effects().on(cut.broker(), Effect.EXIT)
+                        .anyMatch(fault -> fault.effects().on(cut.broker(), Effect.EXIT)
                                 && !fault.effects().any(Effect.PARTITION)
                                 && fault.activeBetween(cut.time(), cut.time())));
     }

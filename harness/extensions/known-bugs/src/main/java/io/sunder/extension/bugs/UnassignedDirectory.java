@@ -52,7 +52,7 @@ final class UnassignedDirectory implements Recognizer {
                                                 wasAddedAfterRepair(history, difference.broker(), partition))));
         return differences.stream()
                 .filter(any -> explained)
-                .flatMap(difference -> history.faults().all().stream()
+                .flatMap(difference -> history.cluster().nodes().faults().stream()
                         .filter(fault -> fault.effects().any(Effect.REASSIGNMENT))
                         .map(fault ->
                                 BugOccurrence.at(violation, OptionalInt.of(difference.broker()), fault.beginIndex())));
@@ -63,7 +63,7 @@ final class UnassignedDirectory implements Recognizer {
      */
     private static boolean wasAdded(MetadataDifference difference, HistoryIndex history) {
         return difference.aspect() == Aspect.UNASSIGNED_DIR
-                && history.faults().all().stream()
+                && history.cluster().nodes().faults().stream()
                         .anyMatch(fault -> fault.effects().on(difference.subject(), Effect.REASSIGNMENT));
     }
 
@@ -78,7 +78,7 @@ final class UnassignedDirectory implements Recognizer {
                 .mapToLong(Exit::exitedEvent)
                 .max()
                 .orElse(-1);
-        List<RecordedFault> faults = history.faults().all();
+        List<RecordedFault> faults = history.cluster().nodes().faults();
         if (faults.stream()
                 .noneMatch(
                         fault -> fault.effects().on(broker, Effect.LOG_DIR_FAILURE) && fault.beginIndex() < lastExit)) {
