@@ -30,7 +30,7 @@ record JsonLine(JsonNode node) {
         }
     }
 
-    private static Optional<JsonLine> tryParse(String text) {
+    static Optional<JsonLine> tryParse(String text) {
         try {
             return of(text);
         } catch (MalformedEventException e) {

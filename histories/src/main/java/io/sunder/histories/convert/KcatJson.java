@@ -3,21 +3,15 @@ package io.sunder.histories.convert;
 import io.sunder.histories.convert.ClientLog.PollGrouper;
 import io.sunder.histories.history.MalformedEventException;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Imports the output of {@code kcat -J}, one record per line:
  * {@code
  * {"topic":"orders","partition":0,"offset":7,"tstype":"create","ts":1700000000001,"broker":1,
  * "key":null,"payload":"x"}}.
- * Event times are the record timestamps. With {@code -e}, kcat also prints the end offset of each partition.
+ * Event times are the record timestamps. {@link KcatNotices} reads the other lines.
  */
 final class KcatJson extends ClientLog {
-    private static final Pattern END_OFFSET =
-            Pattern.compile("% Reached end of topic (\\S+) \\[(\\d+)] at offset (\\d+).*");
-
     KcatJson() {
         super("kcat", "output of kcat -J", "kcat -C -J -b localhost:9092 -t orders -o beginning -e");
     }
@@ -26,7 +20,7 @@ final class KcatJson extends ClientLog {
     public boolean matches(List<String> firstLines) {
         return JsonLine.firstIs(firstLines, KcatJson::isRecord)
                 || (firstLines.stream().allMatch(ToolNotices::matches)
-                        && firstLines.stream().anyMatch(END_OFFSET.asMatchPredicate()));
+                        && firstLines.stream().anyMatch(KcatNotices.END_OFFSET.asMatchPredicate()));
     }
 
     private static boolean isRecord(JsonLine line) {
@@ -49,29 +43,19 @@ final class KcatJson extends ClientLog {
     @Override
     Reader reader(List<String> firstLines) {
         PollGrouper polls = new PollGrouper(name());
-        return text -> endOffset(text)
-                .or(() -> JsonLine.of(text).flatMap(line -> {
-                    if (!isRecord(line)) {
-                        throw new MalformedEventException(
-                                "is not a kcat record: topic, partition, offset or payload is missing");
-                    }
-                    long offset = line.number("offset");
-                    String partition = line.topicPartition();
-                    String value = line.value("payload", offset);
-                    long nanos = line.hasNumber("ts") ? line.number("ts") * Entry.NANOS_PER_MS : Entry.UNTIMED;
-                    return Entry.read(Math.max(nanos, Entry.UNTIMED), name(), sink -> {
-                        sink.recordKey(partition, offset, line.recordKey());
-                        polls.read(sink, partition, offset, value);
-                    });
-                }));
-    }
-
-    private static Optional<Entry> endOffset(String text) {
-        Matcher end = END_OFFSET.matcher(text.strip());
-        return end.matches()
-                ? Entry.of(
-                        Entry.UNTIMED,
-                        sink -> sink.endOffset(end.group(1) + "-" + end.group(2), Long.parseLong(end.group(3))))
-                : Optional.empty();
+        return new KcatNotices(name(), line -> {
+            if (!isRecord(line)) {
+                throw new MalformedEventException(
+                        "is not a kcat record: topic, partition, offset or payload is missing");
+            }
+            long offset = line.number("offset");
+            String partition = line.topicPartition();
+            String value = line.value("payload", offset);
+            long nanos = line.hasNumber("ts") ? line.number("ts") * Entry.NANOS_PER_MS : Entry.UNTIMED;
+            return Entry.read(Math.max(nanos, Entry.UNTIMED), name(), sink -> {
+                sink.recordKey(partition, offset, line.recordKey());
+                polls.read(sink, partition, offset, value);
+            });
+        });
     }
 }
