@@ -54,7 +54,7 @@ public final class HistoryImport {
             }
         }
 
-        int count() {
+        public int count() {
             return files.size() + acknowledged.size() + readBack.size() + partialReadBack.size();
         }
 

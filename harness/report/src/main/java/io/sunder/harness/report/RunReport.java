@@ -189,7 +189,29 @@ public final class RunReport {
                 .render(history, directory.toRealPath());
     }
 
+    /**
+     * Renders the report of files that are about to be deleted, as those of an archive. It has no links to them, and
+     * its commands name the history with the given shell words.
+     */
+    public static String ofTemporary(
+            CheckedHistory checked,
+            ReportPreparation preparation,
+            Path history,
+            Optional<Path> run,
+            BrokerLogs logs,
+            String arguments)
+            throws IOException {
+        return new RunReport(checked, Signatures.of(checked, run), history, run, logs, preparation)
+                .render(arguments, false, List.of());
+    }
+
     private String render(Path history, Path directory) throws IOException {
+        String subject = HtmlTemplates.shellQuote(
+                run.isPresent() ? run.get().toRealPath().toString() : history.toString());
+        return render(subject, run.isPresent() && Files.isSameFile(run.get(), directory), files(history, directory));
+    }
+
+    private String render(String subject, boolean inRun, List<FileLink> files) throws IOException {
         Optional<HistoryHeader> header = index.header();
         ReportSummary summary = ReportSummary.of(verdict, index, signatures, logs);
         Contract checked = verdict.requirements().applyTo(verdict.contract());
@@ -246,12 +268,10 @@ public final class RunReport {
         model.put("impactNote", verdict.isSimulated() ? " The " + FaultImpact.SIMULATED + "." : "");
         model.put("longest", longestOutage.stream().toList());
         model.put("tables", tables());
-        String subject = HtmlTemplates.shellQuote(
-                run.isPresent() ? run.get().toRealPath().toString() : history.toString());
         model.put("subject", subject);
-        model.put("inRun", run.isPresent() && Files.isSameFile(run.get(), directory));
-        model.put("commands", summary.onlyLogs() ? List.of() : commands());
-        model.put("files", summary.onlyLogs() ? List.of() : files(history, directory));
+        model.put("inRun", inRun);
+        model.put("commands", summary.onlyLogs() ? List.of() : commands(run.isPresent() && !files.isEmpty()));
+        model.put("files", summary.onlyLogs() ? List.of() : files);
         model.put("trace", trace.read());
         model.put("data", data(outages));
         model.put("thinned", omissions);
@@ -392,7 +412,7 @@ public final class RunReport {
         return new NextCommand("Show " + command.why(), command.verb(), command.rest());
     }
 
-    private List<NextCommand> commands() {
+    private List<NextCommand> commands(boolean hasRunDirectory) {
         List<NextCommand> commands = new ArrayList<>();
         if (verdict.outcome() == Outcome.INVALID) {
             commands.add(showing(NextCommand.EXPLAIN));
@@ -404,11 +424,13 @@ public final class RunReport {
                     String place = HtmlTemplates.shellQuote(example.partition()) + " --offset "
                             + example.offset().getAsLong();
                     commands.add(new NextCommand("Show every event of one record", "explain", " --partition " + place));
-                    run.ifPresent(directory -> commands.add(new NextCommand(
-                            "Show each broker's log at that offset", "explain dump", " --partition " + place)));
+                    if (hasRunDirectory) {
+                        commands.add(new NextCommand(
+                                "Show each broker's log at that offset", "explain dump", " --partition " + place));
+                    }
                 });
         commands.add(showing(NextCommand.DETAILS));
-        if (run.isPresent()) {
+        if (hasRunDirectory) {
             commands.add(new NextCommand("Replay the run" + (simulation.isPresent() ? " exactly" : ""), "replay", ""));
             if (simulation.isPresent()) {
                 commands.add(new NextCommand("Replay it with the nodes' DEBUG logs", "replay", " --log-level debug"));

@@ -11,7 +11,6 @@ import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,19 +42,22 @@ public final class ReportFile {
 
     /** Checks a history, writes its report, and returns the report's path. */
     public static Path write(Path history, Path report) {
-        return write(history, Requirements.DEFAULT, List.of(), report);
+        return write(HistorySource.of(history), Optional.empty(), List.of(), report);
     }
 
     /**
-     * Like {@link #write(Path, Path)}, with requirements in addition to those of the history, and with server logs
-     * whose timestamps are in the local zone unless they name one.
+     * Like {@link #write(Path, Path)}, for a source that has a file, and with server logs whose timestamps are in the
+     * local zone unless they name one.
+     *
+     * @param arguments if the file is temporary, the shell words with which a command obtains it again
      */
-    public static Path write(Path history, Requirements requirements, List<Path> brokerLogs, Path report) {
+    public static Path write(HistorySource source, Optional<String> arguments, List<Path> brokerLogs, Path report) {
+        Path history = source.file().orElseThrow();
         if (Files.exists(history) && !Files.isRegularFile(history)) {
             throw new HistoryException(history.toString(), 0, "is neither a history file nor a run directory");
         }
         ReportPreparation preparation = new ReportPreparation();
-        CheckedHistory checked = HistoryCheck.examine(HistorySource.of(history).requiring(requirements), preparation);
+        CheckedHistory checked = HistoryCheck.examine(source, preparation);
         BrokerLogs logs = brokerLogs.isEmpty()
                 ? BrokerLogs.NONE
                 : BrokerLogs.read(
@@ -65,7 +67,7 @@ public final class ReportFile {
                                 .flatMap(HistoryHeader::started)
                                 .or(() -> HistoryImport.started(HistorySource.of(history))),
                         ZoneId.systemDefault());
-        return write(checked, preparation, history, logs, report);
+        return write(checked, preparation, history, arguments, logs, report);
     }
 
     /** Writes the report of server logs for which there is no history, and returns its path. */
@@ -76,7 +78,12 @@ public final class ReportFile {
                 Files.writeString(empty, "{\"format\":\"sunder-history/1\",\"run\":\"broker logs\"}\n");
                 ReportPreparation preparation = new ReportPreparation();
                 return write(
-                        HistoryCheck.examine(HistorySource.of(empty), preparation), preparation, empty, logs, report);
+                        HistoryCheck.examine(HistorySource.of(empty), preparation),
+                        preparation,
+                        empty,
+                        Optional.empty(),
+                        logs,
+                        report);
             } finally {
                 Files.delete(empty);
             }
@@ -84,17 +91,24 @@ public final class ReportFile {
     }
 
     private static Path write(
-            CheckedHistory checked, ReportPreparation preparation, Path history, BrokerLogs logs, Path report) {
+            CheckedHistory checked,
+            ReportPreparation preparation,
+            Path history,
+            Optional<String> arguments,
+            BrokerLogs logs,
+            Path report) {
         return RunException.wrapIo(report + " cannot be written", () -> {
             if (Files.exists(report) && (!Files.isRegularFile(report) || Files.isSameFile(report, history))) {
                 throw new HistoryException(
                         report.toString(), 0, "cannot be replaced by the report; choose another file with -o");
             }
             Path directory = report.toAbsolutePath().resolveSibling("");
+            Optional<Path> run = runOf(history).map(RunDirectory::path);
             AtomicFile.write(
                     report,
-                    RunReport.of(
-                            checked, preparation, history, runOf(history).map(RunDirectory::path), logs, directory));
+                    arguments.isPresent()
+                            ? RunReport.ofTemporary(checked, preparation, history, run, logs, arguments.get())
+                            : RunReport.of(checked, preparation, history, run, logs, directory));
             return report.toRealPath();
         });
     }

@@ -7,7 +7,6 @@ import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.HistoryImport;
-import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -324,8 +323,8 @@ class BrokerLogsTest {
                     out);
         }
         List<Path> logs = List.of(file("a.log", ELECTED), file("b.log", DEPOSED.replaceAll("(,\\d+)]", "$1+02:00]")));
-        String page =
-                Files.readString(ReportFile.write(history, Requirements.DEFAULT, logs, folder.resolve("report.html")));
+        String page = Files.readString(
+                ReportFile.write(HistorySource.of(history), Optional.empty(), logs, folder.resolve("report.html")));
 
         assertThat(page).contains("data-tone=\"valid\"", "truncated 25 \u2192 20 at 7.5");
         JsonNode data = data(page);

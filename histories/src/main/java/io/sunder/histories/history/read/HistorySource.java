@@ -65,6 +65,11 @@ public final class HistorySource {
         return new HistorySource(where, name, Optional.of(copy), Optional.empty(), requirements);
     }
 
+    /** Returns this source with another {@link #where} and {@link #name}. */
+    public HistorySource named(String shownWhere, String shownName) {
+        return new HistorySource(shownWhere, shownName, file, stream, requirements);
+    }
+
     /** Returns this source, to be checked against requirements in addition to those of its header. */
     public HistorySource requiring(Requirements more) {
         return new HistorySource(where, name, file, stream, requirements.and(more));

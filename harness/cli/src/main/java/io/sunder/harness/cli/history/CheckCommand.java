@@ -2,7 +2,6 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.NextCommands;
-import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
@@ -22,8 +21,6 @@ import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,8 +38,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
         name = "check",
         subcommands = CheckClientCommand.class,
         description = {
-            "Checks saved histories and prints their verdicts.",
-            "Reads JSON Lines or Jepsen's EDN, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
+            "Checks saved histories or the logs of other tools, and prints verdicts.",
+            "Reads JSON Lines, Jepsen's EDN, the formats of 'sunder import', zip and tar, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
             ""
         },
         footer = {
@@ -50,6 +47,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
             "Examples:",
             "  sunder check latest --verbose",
             "  sunder check latest --require contract",
+            "  sunder check nightly.zip",
+            "  sunder check producer.log consumer.log --contract acks=1",
             "  sunder check --json *.jsonl | jq .verdict",
             "  ssh ci cat history.jsonl.zst | sunder check - --allow-missing-evidence   # without the trace",
             "",
@@ -59,11 +58,12 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "0..*",
-            description = "History files, or runs, such as latest; - is standard input, which has no trace.")
+            description =
+                    "History files; runs, such as latest; logs that 'sunder import' reads, which are merged into one history; or directories and archives of these. - is standard input.")
     private List<String> histories = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    private HistoryInputs inputs = new HistoryInputs();
 
     @Option(names = "--json", description = "Print one verdict.json object per line.")
     private boolean json;
@@ -81,9 +81,6 @@ public final class CheckCommand implements Callable<Integer> {
     private boolean multiPass;
 
     @Mixin
-    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
-
-    @Mixin
     private SharedOptions.Scratch scratch = new SharedOptions.Scratch();
 
     @Option(
@@ -97,12 +94,12 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        List<Path> files = histories.stream().map(store::history).toList();
-        validateOptions(files);
+        validateOptions();
         verbosity.validate();
+        List<HistoryInput> files = inputs.resolve(histories);
         List<Integer> codes = new ArrayList<>();
-        for (int i = 0; i < files.size(); i++) {
-            codes.add(check(files.get(i), histories.get(i)));
+        for (HistoryInput file : files) {
+            codes.add(check(file));
             if (files.size() > 1 && !json) {
                 System.out.println();
             }
@@ -122,22 +119,21 @@ public final class CheckCommand implements Callable<Integer> {
                 + " unknown" + (errors == 0 ? "" : ", " + errors + " could not be checked");
     }
 
-    private void validateOptions(List<Path> files) {
-        if (files.isEmpty()) {
+    private void validateOptions() {
+        if (histories.isEmpty() && inputs.lists.all().isEmpty()) {
             throw new UsageException("no history given; name a file, or a run such as latest");
-        } else if (Collections.frequency(files, OutputFile.STANDARD) > 1) {
-            throw new UsageException("standard input can be read only once");
         } else if (limit.filter(requested -> requested < 0).isPresent()) {
             throw new UsageException("--limit must not be negative");
         }
     }
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
-    private int check(Path file, String name) throws InterruptedException {
-        HistorySource source = StoreOption.source(file).requiring(requirements.requirements());
+    private int check(HistoryInput input) throws InterruptedException {
+        HistorySource source = StoreOption.source(input.origin());
         try {
+            source = input.source().get();
             Verdict verdict = verdict(source);
-            print(verdict, name);
+            print(verdict, input.arguments());
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
@@ -153,7 +149,7 @@ public final class CheckCommand implements Callable<Integer> {
             return failed(
                     source,
                     source.where() + ": out of memory; increase the heap with SUNDER_JAVA_OPTIONS=-Xmx4g"
-                            + (multiPass || Files.isRegularFile(file) ? "" : ", or try --multi-pass"),
+                            + (multiPass || source.file().isPresent() ? "" : ", or try --multi-pass"),
                     ExitCode.HARNESS);
         }
     }
@@ -175,8 +171,8 @@ public final class CheckCommand implements Callable<Integer> {
                 .orElse(Findings.DEFAULT_EXAMPLES);
     }
 
-    /** Prints a verdict. {@code name} is the argument that names its history. */
-    private void print(Verdict verdict, String name) {
+    /** Prints a verdict. The {@code arguments} name its history in the suggested commands. */
+    private void print(Verdict verdict, Optional<String> arguments) {
         Console console = StandardOutput.console();
         if (json) {
             console.verbatim(verdict.toJson());
@@ -187,16 +183,8 @@ public final class CheckCommand implements Callable<Integer> {
             console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
         }
         TerminalSummary summary = TerminalVerdict.of(verdict).add(Rank.ESSENTIAL, "history", verdict.history());
-        if (!name.equals(OutputFile.STANDARD.toString())) {
-            boolean isRun = !Files.isRegularFile(Path.of(name));
-            String storeOption = isRun && !store.directory.equals(new StoreOption().directory)
-                    ? " --store " + NextCommands.word(store.directory)
-                    : "";
-            NextCommands.add(
-                    summary,
-                    NextCommands.word(Path.of(name)) + storeOption,
-                    verdict.leading().isPresent());
-        }
+        arguments.ifPresent(
+                words -> NextCommands.add(summary, words, verdict.leading().isPresent()));
         console.verbatim(console.render(summary));
     }
 

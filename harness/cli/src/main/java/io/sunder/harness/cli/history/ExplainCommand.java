@@ -1,16 +1,17 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.option.SharedOptions;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
+import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -45,22 +46,15 @@ public final class ExplainCommand implements Callable<Integer> {
     private static final int MAX_MESSAGES = 100_000;
 
     @Parameters(
-            arity = "0..1",
+            arity = "0..*",
             paramLabel = "HISTORY",
-            description =
-                    "A history file, or a run (default: latest). An anomaly in its place means: latest --anomaly ANOMALY.")
-    private String history = "latest";
+            description = HistoryInputs.ONE + " An anomaly in its place means: latest --anomaly ANOMALY.")
+    private List<String> names = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    private HistoryInputs inputs = new HistoryInputs();
 
-    @Mixin
-    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
-
-    @Option(
-            names = "--partition",
-            paramLabel = "PARTITION",
-            description = "A partition, such as orders-0. It may also follow HISTORY without this option.")
+    @Option(names = "--partition", paramLabel = "PARTITION", description = "A partition, such as orders-0.")
     private Optional<String> partition = Optional.empty();
 
     @Option(names = "--offset", paramLabel = "N", description = "The record's offset; requires --partition.")
@@ -104,14 +98,17 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (anomaly.isEmpty() && !Files.exists(store.history(history)) && selectsFinding(history)) {
-            anomaly = Optional.of(history);
-            history = "latest";
+        if (anomaly.isEmpty()
+                && names.size() == 1
+                && !Files.exists(inputs.store.history(names.get(0)))
+                && selectsFinding(names.get(0))) {
+            anomaly = Optional.of(names.remove(0));
         }
         Query query = UsageException.wrapInvalid(this::query);
+        HistorySource history = inputs.resolveOne(names).inFile();
         try {
             Explanation explanation =
-                    Explainer.explain(store.history(history), requirements.requirements(), query, messages());
+                    Explainer.explain(history.file().orElseThrow(), history.requirements(), query, messages());
             if (json) {
                 System.out.println(explanation.toJson());
             } else {

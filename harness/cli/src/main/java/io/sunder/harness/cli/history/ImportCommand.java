@@ -8,13 +8,11 @@ import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.convert.ImportFormats;
 import io.sunder.histories.convert.ImportResult;
 import io.sunder.histories.history.ContractJson;
-import io.sunder.histories.history.read.HistorySource;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,24 +36,8 @@ public final class ImportCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "The files to import; - is standard input.")
     private List<Path> files = new ArrayList<>();
 
-    @Option(
-            names = "--acknowledged",
-            paramLabel = "FILE",
-            description = "A file of values that were sent and acknowledged, one per line; may be repeated.")
-    private List<Path> acknowledged = new ArrayList<>();
-
-    @Option(
-            names = "--read-back",
-            paramLabel = "FILE",
-            description =
-                    "A file of all values in the topic, one per line; an acknowledged value that is missing is lost. May be repeated.")
-    private List<Path> readBack = new ArrayList<>();
-
-    @Option(
-            names = "--partial-read-back",
-            paramLabel = "FILE",
-            description = "Like --read-back, for a read that may have stopped early; a missing value gives unknown.")
-    private List<Path> partialReadBack = new ArrayList<>();
+    @Mixin
+    private ValueListOptions lists = new ValueListOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -84,27 +66,21 @@ public final class ImportCommand implements Runnable {
 
     @Override
     public void run() {
-        List<Path> all = Stream.of(files, acknowledged, readBack, partialReadBack)
-                .flatMap(List::stream)
-                .toList();
-        if (all.isEmpty()) {
+        if (files.isEmpty() && lists.all().isEmpty()) {
             throw new UsageException("nothing to import; give a FILE, or --acknowledged and --read-back");
         }
-        if (Collections.frequency(all, OutputFile.STANDARD) > 1) {
-            throw new UsageException("standard input can be read only once");
-        }
+        lists.validate(files.stream());
         OutputFile.requireJsonLinesName(output);
-        HistoryImport.Sources sources = new HistoryImport.Sources(
-                sources(files), sources(acknowledged), sources(readBack), sources(partialReadBack));
         ObjectNode contractFields = UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(contract)));
+        write(lists.with(files.stream().map(StoreOption::source).toList()), contractFields, output);
+    }
+
+    /** Imports files, and prints the assumptions to standard error. */
+    static void write(HistoryImport.Sources sources, ObjectNode contractFields, Path output) {
         OutputFile.write(output, out -> {
             ImportResult result = HistoryImport.run(sources, contractFields, out);
             result.notes().forEach(note -> System.err.println("sunder: note: " + note));
             System.err.println("sunder: " + result.events() + " events imported");
         });
-    }
-
-    private static List<HistorySource> sources(List<Path> paths) {
-        return paths.stream().map(StoreOption::source).toList();
     }
 }

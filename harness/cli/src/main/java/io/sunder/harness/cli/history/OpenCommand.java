@@ -2,11 +2,14 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.runner.ReportFile;
+import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -25,13 +28,13 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  sunder report open latest", "  sunder report open ~/Downloads/nightly"})
 final class OpenCommand implements Callable<Integer> {
     @Parameters(
-            arity = "0..1",
+            arity = "0..*",
             paramLabel = "RUN",
-            description = "A run, a campaign directory or a history file (default: ${DEFAULT-VALUE}).")
-    private String name = "latest";
+            description = "A run, a campaign directory, or anything else that 'sunder check' reads (default: latest).")
+    private List<String> names = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    private HistoryInputs inputs = new HistoryInputs();
 
     @Override
     public Integer call() throws InterruptedException, IOException {
@@ -44,10 +47,17 @@ final class OpenCommand implements Callable<Integer> {
     }
 
     private Path report() {
-        return Stream.of(Path.of(name, CampaignHtml.FILE), store.directory.resolve(Path.of(name, CampaignHtml.FILE)))
-                .filter(Files::isRegularFile)
+        Path campaign = Path.of(names.isEmpty() ? "latest" : names.get(0), CampaignHtml.FILE);
+        return Stream.of(campaign, inputs.store.directory.resolve(campaign))
+                .filter(summary -> names.size() <= 1 && Files.isRegularFile(summary))
                 .findFirst()
-                .orElseGet(() -> ReportFile.upToDate(store.history(name)));
+                .orElseGet(() -> report(inputs.resolveOne(names)));
+    }
+
+    private Path report(HistoryInput input) {
+        return input.temporary() || !inputs.requirements.requirements().equals(Requirements.DEFAULT)
+                ? input.report(List.of(), Optional.empty())
+                : ReportFile.upToDate(input.inFile().file().orElseThrow());
     }
 
     /** Starts a browser and returns whether that succeeded. One that still runs after two seconds counts as started. */

@@ -1,9 +1,8 @@
 package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
-import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.cluster.evidence.LoggedRemoval;
 import io.sunder.harness.error.RunException;
@@ -13,6 +12,7 @@ import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.runner.ReportFile;
+import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Verdict.Outcome;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,21 +48,15 @@ public final class ReportCommand implements Callable<Integer> {
     private static final int MAX_REMOVALS = 20;
 
     @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "HISTORY",
-            description = "A history file, or a run (default: latest). It may be omitted if there are logs.")
-    private String name = "latest";
-
-    @Parameters(
-            index = "1..*",
-            paramLabel = "LOG",
+            arity = "0..*",
+            paramLabel = "FILE",
             description =
-                    "Log files of Kafka's brokers, whose elections, ISR changes and truncations are added to the timeline. They do not change the verdict.")
-    private List<Path> logs = new ArrayList<>();
+                    HistoryInputs.ONE
+                            + " Log files of Kafka's brokers add their elections, ISR changes and truncations to the timeline, and do not change the verdict. They need no history.")
+    private List<String> names = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
+    private HistoryInputs inputs = new HistoryInputs();
 
     @Option(
             names = {"-o", "--output"},
@@ -72,28 +65,36 @@ public final class ReportCommand implements Callable<Integer> {
                     "The file to write (default: report.html in the run directory, or HISTORY.html; for logs alone, broker-logs.html; with --require, --contract or --allow-missing-evidence, HISTORY.require.html).")
     private Optional<Path> output = Optional.empty();
 
-    @Mixin
-    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
-
     @Override
     public Integer call() {
-        Path history = store.history(name);
-        if (Files.isRegularFile(history) && BrokerLogs.isLog(HistorySource.of(history))) {
-            return reportLogs(Stream.concat(Stream.of(history), logs.stream()).toList());
+        List<String> evidence = new ArrayList<>();
+        List<Path> logs = new ArrayList<>();
+        for (String name : names) {
+            Path file = Path.of(name);
+            // After the first argument, the reader of brokers' logs reports a file of no known kind.
+            boolean first = evidence.isEmpty() && logs.isEmpty();
+            boolean isLog = Files.isRegularFile(file)
+                    ? FileKind.of(() -> HistorySource.of(file)) == FileKind.UNKNOWN
+                            && (!first || BrokerLogs.isLog(HistorySource.of(file)))
+                    : !first && !Files.isDirectory(file) && !file.equals(OutputFile.STANDARD);
+            if (isLog) {
+                logs.add(file);
+            } else {
+                evidence.add(name);
+            }
         }
-        // The report of a run stays that of its own verdict.
-        Path usual = requirements.requirements().equals(Requirements.DEFAULT)
-                ? ReportFile.of(history)
-                : Path.of(history + ".require.html");
-        System.out.println(ReportFile.write(history, requirements.requirements(), logs, output.orElse(usual)));
+        if (evidence.isEmpty() && inputs.lists.all().isEmpty() && !logs.isEmpty()) {
+            return reportLogs(logs);
+        }
+        System.out.println(inputs.resolveOne(evidence).report(logs, output));
         return ExitCode.VALID;
     }
 
     private int reportLogs(List<Path> files) {
         Path target = output.orElse(Path.of("broker-logs.html"));
-        if (!requirements.requirements().equals(Requirements.DEFAULT)) {
-            throw new UsageException("--require, --contract and --allow-missing-evidence need a history, but " + name
-                    + " is a broker's log");
+        if (!inputs.requirements.requirements().equals(Requirements.DEFAULT)) {
+            throw new UsageException("--require, --contract and --allow-missing-evidence need a history, but "
+                    + files.get(0) + " is a broker's log");
         } else if (Files.isRegularFile(target) && files.stream().anyMatch(file -> isSameFile(file, target))) {
             throw new UsageException(target + " is one of the logs; choose another file with -o");
         }

@@ -4,16 +4,18 @@ import io.sunder.harness.cli.option.Converters;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.SharedOptions;
-import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.error.UsageException;
 import io.sunder.histories.explain.FindingChoice;
 import io.sunder.histories.explain.Slicer;
 import io.sunder.histories.explain.Slicer.HistorySlice;
 import io.sunder.histories.explain.Slicer.SliceException;
+import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -41,14 +43,11 @@ import picocli.CommandLine.Parameters;
             "Exit code: 0 success, 2 no small slice shows the anomaly, 254 no such finding or an unreadable file."
         })
 final class SliceCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest.")
-    private String history = "";
+    @Parameters(paramLabel = "HISTORY", description = HistoryInputs.ONE)
+    private List<String> names = new ArrayList<>();
 
     @Mixin
-    private StoreOption store = new StoreOption();
-
-    @Mixin
-    private SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+    private HistoryInputs inputs = new HistoryInputs();
 
     @Option(names = "--event", paramLabel = "N", description = "The index of an event that a finding cites.")
     private Optional<Long> event = Optional.empty();
@@ -66,10 +65,11 @@ final class SliceCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         FindingChoice choice = choice();
         OutputFile.requireJsonLinesName(output.file);
+        HistorySource history = inputs.resolveOne(names).inFile();
         Path directory = Files.createTempDirectory("sunder-slice");
         Path slice = directory.resolve(isStandard() ? "slice.jsonl" : String.valueOf(output.file.getFileName()));
         try {
-            HistorySlice cut = Slicer.cut(store.history(history), requirements.requirements(), choice, slice);
+            HistorySlice cut = Slicer.cut(history.file().orElseThrow(), history.requirements(), choice, slice);
             OutputFile.copy(slice, output.file);
             System.err.print(describe(cut));
             return ExitCode.VALID;

@@ -8,16 +8,20 @@ import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.extension.BundledExtensions.Term;
 import io.sunder.harness.extension.Extensions;
+import io.sunder.harness.report.HtmlTemplates;
 import io.sunder.harness.runtime.ClusterRuntime;
+import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.Requirements;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Mixins for the options that several commands have. See also {@link StoreOption} and {@link RunOptions}. */
 public final class SharedOptions {
@@ -149,6 +153,22 @@ public final class SharedOptions {
         public Requirements requirements() {
             return UsageException.wrapInvalid(() -> Requirements.parse(words, NameValue.map(settings)))
                     .allowingMissingEvidence(allowMissingEvidence);
+        }
+
+        /** Returns the requirements for an import, whose contract has the settings; see {@link #contractFields}. */
+        public Requirements withoutSettings() {
+            return UsageException.wrapInvalid(() -> Requirements.parse(words))
+                    .allowingMissingEvidence(allowMissingEvidence);
+        }
+
+        public ObjectNode contractFields() {
+            return UsageException.wrapInvalid(() -> ContractJson.parseFields(NameValue.map(settings)));
+        }
+
+        /** Returns the option {@code --contract} as shell words. */
+        public Stream<String> settingWords() {
+            return settings.stream()
+                    .map(one -> "--contract " + HtmlTemplates.shellQuote(one.name() + "=" + one.value()));
         }
     }
 }

@@ -1,0 +1,115 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.cli.history.InputFiles.InputFile;
+import io.sunder.harness.cli.option.OutputFile;
+import io.sunder.harness.cli.option.SharedOptions;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
+import io.sunder.histories.convert.FileKind;
+import io.sunder.histories.convert.HistoryImport;
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Resolves the arguments of the commands that analyse histories. Each history and each run stands for itself. All logs
+ * of other tools and all lists of values are imported together, as one history that comes last.
+ */
+final class HistoryInputs {
+    /** Describes the arguments of a command that needs one history. */
+    static final String ONE = "A history file, a run, or anything else that 'sunder check' reads (default: latest).";
+
+    @Mixin
+    StoreOption store = new StoreOption();
+
+    @Mixin
+    SharedOptions.RequirementOptions requirements = new SharedOptions.RequirementOptions();
+
+    @Mixin
+    ValueListOptions lists = new ValueListOptions();
+
+    /** Returns the histories that the arguments name. An unreadable one throws only when its source is requested. */
+    List<HistoryInput> resolve(List<String> arguments) {
+        return resolveFiles(files(arguments));
+    }
+
+    /** Returns the only history that the arguments name, by default the latest run, or throws {@link UsageException}. */
+    HistoryInput resolveOne(List<String> arguments) {
+        List<InputFile> files = files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments);
+        for (InputFile file : files) {
+            HistorySource source = file.input().source().get();
+            if (file.kind() == FileKind.UNKNOWN && source.file().isEmpty()) {
+                throw source.error(0, "is neither a history nor a log"); // a device may never end
+            }
+        }
+        List<HistoryInput> inputs = resolveFiles(files);
+        if (inputs.size() > 1) {
+            throw new UsageException("there are " + inputs.size() + " histories; name one of them: "
+                    + inputs.stream()
+                            .map(input -> input.arguments().orElse("-"))
+                            .collect(Collectors.joining(", ")));
+        }
+        return inputs.get(0);
+    }
+
+    private List<InputFile> files(List<String> arguments) {
+        lists.validate(arguments.stream().map(Path::of));
+        return arguments.stream()
+                .flatMap(argument -> InputFiles.of(Path.of(argument), store).stream())
+                .toList();
+    }
+
+    private List<HistoryInput> resolveFiles(List<InputFile> files) {
+        boolean merges = !lists.all().isEmpty() || files.stream().anyMatch(file -> file.kind() == FileKind.LOG);
+        List<HistoryInput> logs = new ArrayList<>();
+        List<HistoryInput> inputs = new ArrayList<>();
+        for (InputFile file : files) {
+            if (file.kind() == FileKind.CSV) {
+                inputs.add(imported(List.of(file.input()), new ValueListOptions()));
+            } else if (merges && file.kind() != FileKind.HISTORY) {
+                logs.add(file.input()); // the others must not be judged without a log that may be damaged
+            } else {
+                inputs.add(file.input().requiring(requirements.requirements()));
+            }
+        }
+        if (merges) {
+            inputs.add(imported(logs, lists));
+        }
+        return inputs;
+    }
+
+    /** Logs do not show their settings, so {@code --contract} states them as it does for {@code sunder import}. */
+    private HistoryInput imported(List<HistoryInput> logs, ValueListOptions values) {
+        ObjectNode contract = requirements.contractFields();
+        Requirements required = requirements.withoutSettings();
+        boolean streamed = values.all().contains(OutputFile.STANDARD)
+                || logs.stream().anyMatch(log -> log.arguments().isEmpty());
+        String words = Stream.of(
+                        logs.stream().flatMap(log -> log.arguments().stream()).distinct(),
+                        values.words(),
+                        requirements.settingWords())
+                .flatMap(part -> part)
+                .collect(Collectors.joining(" "));
+        Path origin = logs.isEmpty() ? values.all().get(0) : logs.get(0).origin();
+        Supplier<HistorySource> source = () -> {
+            HistoryImport.Sources sources =
+                    values.with(logs.stream().map(log -> log.source().get()).toList());
+            Path file = RunException.wrapIo("the import cannot be written", InputFiles::temporaryDirectory)
+                    .resolve("imported.jsonl.zst");
+            ImportCommand.write(sources, contract, file);
+            String name = "import of " + origin.getFileName()
+                    + (sources.count() > 1 ? " (" + sources.count() + " files)" : "");
+            return HistorySource.of(file).named(name, name).requiring(required);
+        };
+        return new HistoryInput(origin, Optional.of(words).filter(any -> !streamed), source, true);
+    }
+}

@@ -1,0 +1,200 @@
+package io.sunder.harness.cli.history;
+
+import io.sunder.harness.cli.option.NextCommands;
+import io.sunder.harness.cli.option.OutputFile;
+import io.sunder.harness.cli.option.StoreOption;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.io.files.DirectoryTree;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.histories.convert.FileKind;
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.trace.TraceFile;
+import io.sunder.histories.verdict.Printable;
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.input.CloseShieldInputStream;
+
+/**
+ * Finds the files that one argument names. A directory or an archive stands for the runs in it, or else for its files.
+ * A path may continue into an archive, as in {@code nightly.zip/stale-az/20270105T061500.000Z}.
+ */
+final class InputFiles {
+    /** The files that mark a run's directory, by precedence. A run whose cluster did not start has only its log. */
+    private static final List<String> RUN_FILES = List.of(
+            "history.jsonl.zst", "history.jsonl.gz", "history.jsonl", "history.edn", "history.edn.gz", "sunder.log");
+
+    /** A file that was found. It is a {@link HistoryInput} by itself only if it is a history. */
+    record InputFile(FileKind kind, HistoryInput input) {}
+
+    private final List<InputFile> found = new ArrayList<>();
+    private Path origin;
+    private boolean temporary;
+    private boolean streamed;
+
+    private InputFiles(Path argument) {
+        origin = argument;
+    }
+
+    /** Returns at least one file. If the argument cannot be read, the source of that file throws the error. */
+    static List<InputFile> of(Path argument, StoreOption store) {
+        InputFiles files = new InputFiles(argument);
+        try {
+            files.add(argument, store);
+            return files.found;
+        } catch (IOException | UncheckedIOException e) {
+            String reason = IoReason.of(e instanceof UncheckedIOException io ? io.getCause() : (IOException) e);
+            Supplier<HistorySource> failure = () -> {
+                throw new HistoryException(argument, 0, "cannot be read: " + Printable.line(reason));
+            };
+            return List.of(
+                    new InputFile(FileKind.UNKNOWN, new HistoryInput(argument, Optional.empty(), failure, false)));
+        }
+    }
+
+    /** Returns a source that has a file, and copies a stream for that. */
+    static HistorySource inFile(HistorySource source) {
+        return source.file().isPresent()
+                ? source
+                : RunException.wrapIo(
+                        source.where() + " cannot be copied",
+                        () -> source.copiedTo(temporaryDirectory().resolve("history")));
+    }
+
+    /** Creates a directory that is deleted when the process exits. */
+    static Path temporaryDirectory() throws IOException {
+        Path directory = Files.createTempDirectory("sunder-input");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Uncheck.run(() -> DirectoryTree.delete(directory))));
+        return directory;
+    }
+
+    private void add(Path argument, StoreOption store) throws IOException {
+        Path file = store.history(argument.toString());
+        if (!file.equals(argument)) {
+            boolean usual = store.directory.equals(new StoreOption().directory);
+            String storeOption = usual ? "" : " --store " + NextCommands.word(store.directory);
+            add(FileKind.HISTORY, HistorySource.of(file), NextCommands.word(argument) + storeOption);
+        } else if (file.equals(OutputFile.STANDARD)) {
+            addStream(HistorySource.standardInput(System.in), System.in);
+        } else if (Files.isDirectory(file)) {
+            addDirectory(file, file);
+        } else if (Files.exists(file) && !Files.isRegularFile(file)) {
+            addStream(HistorySource.of(file), new FileInputStream(file.toFile()));
+        } else {
+            Path existing = Stream.iterate(file, Objects::nonNull, Path::getParent)
+                    .filter(Files::isRegularFile)
+                    .findFirst()
+                    .orElse(file);
+            FileKind kind = FileKind.of(() -> HistorySource.of(existing));
+            if (kind.isArchive()) {
+                origin = existing;
+                addDirectory(unpack(existing, kind).resolve(existing.relativize(file)), file);
+            } else {
+                add(existing.equals(file) ? kind : FileKind.UNKNOWN, HistorySource.of(file), NextCommands.word(file));
+            }
+        }
+    }
+
+    private void add(FileKind kind, HistorySource source, String words) {
+        Optional<String> arguments = Optional.of(words).filter(any -> !streamed);
+        found.add(new InputFile(kind, new HistoryInput(origin, arguments, () -> source, temporary || streamed)));
+    }
+
+    /** Buffers only the start of a stream, because a history can have any size. */
+    private void addStream(HistorySource names, InputStream stream) throws IOException {
+        streamed = true;
+        InputStream in = new BufferedInputStream(stream);
+        in.mark(Integer.MAX_VALUE);
+        Supplier<HistorySource> fromStart = () -> {
+            Uncheck.run(in::reset);
+            return HistorySource.of(names.where(), names.name(), CloseShieldInputStream.wrap(in));
+        };
+        FileKind kind = FileKind.of(fromStart);
+        HistorySource source = fromStart.get();
+        in.mark(0);
+        if (kind.isArchive()) {
+            addDirectory(unpack(inFile(source).file().orElseThrow(), kind), origin);
+        } else {
+            add(kind, source, "");
+        }
+    }
+
+    private Path unpack(Path archive, FileKind kind) throws IOException {
+        temporary = true;
+        Path directory = temporaryDirectory();
+        Archive.unpack(archive, kind, directory);
+        return directory;
+    }
+
+    /** Adds the content of a directory, which the user knows as {@code shown}. In an archive, it may be one file. */
+    private void addDirectory(Path directory, Path shown) throws IOException {
+        Path root = directory.toRealPath();
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(root)) {
+            files = all.filter(Files::isRegularFile).sorted().toList();
+        }
+        List<Path> runs = histories(files);
+        List<Path> chosen = runs.isEmpty() ? evidence(root, files) : runs;
+        if (chosen.isEmpty()) {
+            throw new IOException("it contains no run, history or log");
+        }
+        List<FileKind> kinds = chosen.stream()
+                .map(file -> FileKind.of(() -> HistorySource.of(file)))
+                .toList();
+        boolean oneHistory = chosen.size() == 1 || kinds.stream().allMatch(FileKind.LOG::equals);
+        for (int i = 0; i < chosen.size(); i++) {
+            Path file = chosen.get(i);
+            Path path = shown.resolve(root.relativize(file));
+            add(
+                    runs.isEmpty() ? kinds.get(i) : FileKind.HISTORY,
+                    HistorySource.of(file)
+                            .named(path.toString(), String.valueOf(oneHistory ? file.getFileName() : path)),
+                    NextCommands.word(oneHistory ? shown : runs.isEmpty() ? path : path.resolveSibling("")));
+        }
+    }
+
+    /** Returns the history of each run, even if it is missing. The fault-free twin of a run is a part of that run. */
+    private static List<Path> histories(List<Path> files) {
+        List<RunDirectory> runs = files.stream()
+                .filter(file -> RUN_FILES.contains(String.valueOf(file.getFileName())))
+                .map(file -> file.resolveSibling(""))
+                .distinct()
+                .map(RunDirectory::of)
+                .toList();
+        return runs.stream()
+                .filter(run -> runs.stream().noneMatch(other -> run.path().startsWith(other.faultFree())))
+                .map(run -> RUN_FILES.stream()
+                        .map(run.path()::resolve)
+                        .filter(file -> Files.exists(file) && !file.equals(run.log()))
+                        .findFirst()
+                        .orElse(run.history()))
+                .toList();
+    }
+
+    /** Omits hidden files, reports, and the traces of histories. Any other file could be damaged evidence. */
+    private static List<Path> evidence(Path root, List<Path> files) {
+        Set<Path> traces = files.stream()
+                .flatMap(file -> TraceFile.names(String.valueOf(file.getFileName())).stream()
+                        .map(file::resolveSibling))
+                .collect(Collectors.toSet());
+        return files.stream()
+                .filter(file -> !traces.contains(file))
+                .filter(file -> !root.relativize(file).toString().matches("(.*/)?\\..*|.*\\.html"))
+                .toList();
+    }
+}

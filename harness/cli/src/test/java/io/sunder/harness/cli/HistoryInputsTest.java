@@ -1,0 +1,297 @@
+package io.sunder.harness.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.histories.history.Compression;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Tests that check, explain and report take logs, directories and archives. */
+@ResourceLock(Resources.SYSTEM_OUT)
+class HistoryInputsTest {
+    private static final String VALID = """
+            {"index":0,"process":1,"type":"invoke","f":"send","value":[["send","a",1]]}
+            {"index":1,"process":1,"type":"ok","f":"send","value":[["send","a",[0,1]]]}
+            {"index":2,"process":2,"type":"invoke","f":"poll","value":[["poll"]]}
+            {"index":3,"process":2,"type":"ok","f":"poll","value":[["poll",{"a":[[0,1]]}]]}
+            """;
+    private static final String INVALID = VALID.replace("[[0,1]]}]]", "[[0,1],[1,99]]}]]");
+
+    private static final String PRODUCER = """
+            {"timestamp":1000,"name":"producer_send_success","key":null,"value":"0","offset":0,"topic":"a","partition":0}
+            {"timestamp":1001,"name":"producer_send_success","key":null,"value":"1","offset":1,"topic":"a","partition":0}
+            {"timestamp":1002,"name":"producer_send_success","key":null,"value":"2","offset":2,"topic":"a","partition":0}
+            """;
+    private static final String CONSUMER = """
+            {"topic":"a","partition":0,"offset":0,"ts":1000,"key":null,"payload":"0"}
+            {"topic":"a","partition":0,"offset":2,"ts":1002,"key":null,"payload":"2"}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --contract acks=1", " --contract a:retention.ms=1"})
+    void logsAreMergedAsByAnImport(String options) throws IOException {
+        write("logs/1-producer.log", PRODUCER);
+        write("logs/2-consumer.gz", CONSUMER);
+        write("logs/.DS_Store", "x");
+        archive("logs.tgz", Map.of("1-producer.log", PRODUCER, "2-consumer", CONSUMER));
+        sunder("import ~logs/1-producer.log ~logs/2-consumer.gz -o ~h.jsonl" + options)
+                .expect(ExitCode.VALID);
+        List<JsonNode> imported = verdicts(sunder("check --json ~h.jsonl --require contract"));
+
+        for (String files : List.of("~logs/1-producer.log ~logs/2-consumer.gz", "~logs", "~logs.tgz")) {
+            assertThat(verdicts(sunder("check --json " + files + options + " --require contract")))
+                    .hasSize(1)
+                    .isEqualTo(imported);
+        }
+        assertThat(verdicts(withInput(
+                        "logs/2-consumer.gz", "check --json ~logs/1-producer.log - --require contract" + options)))
+                .isEqualTo(imported);
+    }
+
+    @Test
+    void historiesBesideLogsAreCheckedOneByOne() throws IOException {
+        write("a.jsonl", VALID);
+        write("b.jsonl", INVALID);
+        write("p.log", PRODUCER);
+        write("c.log", CONSUMER);
+        sunder("export ~a.jsonl -o ~a.csv").expect(ExitCode.VALID);
+
+        assertThat(outcomes("~a.jsonl ~p.log ~b.jsonl ~c.log ~a.csv"))
+                .containsExactly("valid", "invalid", "valid", "invalid");
+        sunder("explain ~a.jsonl ~b.jsonl").expect(ExitCode.USAGE, "2 histories");
+    }
+
+    @Test
+    void logsAreNotJudgedWithoutAFileThatCannotBeRead() throws IOException {
+        write("logs/c.log", CONSUMER);
+        write("logs/p.log", "garbage\n");
+
+        assertThat(outcomes("~logs")).containsExactly("error");
+        assertThat(outcomes("~logs/c.log ~missing.log")).containsExactly("error");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run.tgz", "run.tar.gz", "run.tar.zst", "run.tar", "run.zip"})
+    void anArchivedRunIsCheckedWithItsTrace(String name) throws IOException {
+        String foreignTrace = "{\"format\":\"something else\"}\n";
+        write("run/history.jsonl.zst", VALID);
+        write("run/trace.jsonl", foreignTrace);
+        archive(name, Map.of("run/history.jsonl.zst", VALID, "run/trace.jsonl", foreignTrace, "run/sunder.log", ""));
+
+        assertThat(outcomes("~run ~" + name)).containsExactly("unknown", "unknown");
+        assertThat(withInput(name, "check -").exitCode()).isEqualTo(ExitCode.UNKNOWN);
+        archive(name, Map.of("history.jsonl.zst", VALID));
+        assertThat(outcomes("~" + name)).containsExactly("valid");
+    }
+
+    @Test
+    void eachRunOfAnArtifactIsChecked() throws IOException {
+        archive(
+                "ci.zip",
+                Map.of(
+                        "summary.json", "{}",
+                        "a/20270101T000000.000Z/history.jsonl.zst", INVALID,
+                        "a/20270102T000000.000Z/history.jsonl.zst", VALID,
+                        "a/20270102T000000.000Z/fault-free/history.jsonl.zst", VALID,
+                        "b/20270103T000000.000Z/sunder.log", "the cluster did not start"));
+
+        assertThat(outcomes("~ci.zip")).containsExactly("invalid", "valid", "error");
+        assertThat(outcomes("~ci.zip/a/20270101T000000.000Z/history.jsonl.zst ~ci.zip/c ~ci.zip/../x"))
+                .containsExactly("invalid", "error", "error");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "~p.log ~c.log --contract acks=all",
+                "--acknowledged ~sent --read-back ~read",
+                "~one.tgz",
+                "~two.zip"
+            })
+    void theSuggestedCommandsWork(String arguments) throws IOException {
+        write("p.log", PRODUCER);
+        write("c.log", CONSUMER);
+        write("sent", "1\n2\n");
+        write("read", "1\n");
+        archive("one.tgz", Map.of("run/history.jsonl.zst", INVALID, "run/scenario.yaml", "name: a\n"));
+        archive("two.zip", Map.of("a/history.jsonl.zst", INVALID, "b/history.jsonl.zst", VALID));
+
+        Invocation checked = sunder("check " + arguments);
+        String words = Pattern.compile("sunder explain (.*?)(?: +# .*| {2,}.*)?$", Pattern.MULTILINE)
+                .matcher(checked.output())
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(checked.output()))
+                .group(1);
+
+        checked.expect(ExitCode.INVALID, "sunder report open " + words);
+        sunder("check " + words + " --verbose").expect(ExitCode.INVALID);
+        sunder("explain " + words).expect(ExitCode.VALID);
+        Invocation reported = sunder("report " + words);
+        reported.expect(ExitCode.VALID);
+        Path report = Path.of(reported.output().lines().reduce("", (earlier, last) -> last));
+        assertThat(report).hasParent(folder.toRealPath());
+        assertThat(Files.readString(report)).doesNotContain("sunder-input");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.tar", "a.tgz", "a.tar.zst", "a.zip"})
+    void aTruncatedArchiveIsRefused(String name) throws IOException {
+        byte[] whole = Files.readAllBytes(archive(name, Map.of("a/history.jsonl", VALID, "b/history.jsonl", INVALID)));
+
+        // The first run ends at byte 1,024 of a tar file. Without a whole block, zstd data looks like a cut history.
+        for (int length : new int[] {Math.min(1024, whole.length - 3), Math.min(1100, whole.length / 2)}) {
+            Files.write(folder.resolve(name), Arrays.copyOf(whole, length));
+            assertThat(outcomes("~" + name)).singleElement().isIn("error", name.endsWith(".zst") ? "unknown" : "error");
+        }
+    }
+
+    @Test
+    void aZipFileWithAWrongChecksumIsRefused() throws IOException {
+        Path zip = archive("a.zip", Map.of("history.jsonl", VALID));
+        byte[] bytes = Files.readAllBytes(zip);
+        bytes[new String(bytes, ISO_8859_1).indexOf("\"process\":2") + 10]++;
+        Files.write(zip, bytes);
+
+        sunder("check ~a.zip").expect(ExitCode.USAGE, "checksum");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.tar", "a.zip"})
+    void noEntryIsWrittenOutsideTheArchive(String name) throws IOException {
+        Path outside = folder.resolve("escaped");
+        for (String entry : List.of(outside.toString(), "a/" + "../".repeat(12) + outside)) {
+            archive(name, Map.of("history.jsonl", VALID, entry, "x"));
+            sunder("check ~" + name).expect(ExitCode.USAGE, "outside the archive");
+            assertThat(outside).doesNotExist();
+        }
+    }
+
+    @Test
+    void linksAreNotFollowed() throws IOException {
+        Path elsewhere = write("elsewhere/history.jsonl", VALID);
+        try (TarArchiveOutputStream tar = tar("a.tar")) {
+            for (byte type : new byte[] {TarConstants.LF_SYMLINK, TarConstants.LF_LINK}) {
+                TarArchiveEntry link = new TarArchiveEntry("link" + type + "/history.jsonl", type);
+                link.setLinkName(elsewhere.toString());
+                tar.putArchiveEntry(link);
+                tar.closeArchiveEntry();
+            }
+        }
+        sunder("check ~a.tar").expect(ExitCode.USAGE, "contains no run");
+    }
+
+    @Test
+    void aBombIsRefused() throws IOException {
+        try (TarArchiveOutputStream tar = tar("bomb.tar.zst")) {
+            TarArchiveEntry entry = new TarArchiveEntry("history.jsonl");
+            entry.setSize(257L << 20);
+            tar.putArchiveEntry(entry);
+            byte[] zeros = new byte[1 << 20];
+            for (int i = 0; i < 257; i++) {
+                tar.write(zeros);
+            }
+            tar.closeArchiveEntry();
+        }
+        sunder("check ~bomb.tar.zst").expect(ExitCode.USAGE, "expands to more than");
+    }
+
+    private Invocation sunder(String line) {
+        return Invocation.of(folder, line);
+    }
+
+    private Invocation withInput(String file, String line) throws IOException {
+        InputStream in = System.in;
+        try {
+            System.setIn(new ByteArrayInputStream(Files.readAllBytes(folder.resolve(file))));
+            return sunder(line);
+        } finally {
+            System.setIn(in);
+        }
+    }
+
+    private List<String> outcomes(String arguments) {
+        return verdicts(sunder("check --json " + arguments)).stream()
+                .map(verdict -> verdict.get("verdict").asString())
+                .toList();
+    }
+
+    /** Returns the verdicts without the names of their histories. */
+    private static List<JsonNode> verdicts(Invocation checked) {
+        return checked.output()
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .<JsonNode>map(line -> ((ObjectNode) JsonMapper.shared().readTree(line)).without("history"))
+                .toList();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        try (OutputStream out = Compression.of(file).compress(Files.newOutputStream(file))) {
+            out.write(text.getBytes(UTF_8));
+        }
+        return file;
+    }
+
+    private TarArchiveOutputStream tar(String name) throws IOException {
+        Compression compression = Compression.of(Path.of(name.replace(".tgz", ".gz")));
+        TarArchiveOutputStream tar =
+                new TarArchiveOutputStream(compression.compress(Files.newOutputStream(folder.resolve(name))));
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        return tar;
+    }
+
+    private Path archive(String name, Map<String, String> files) throws IOException {
+        if (name.endsWith(".zip")) {
+            try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
+                zip.setLevel(Deflater.NO_COMPRESSION);
+                for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
+                    zip.putNextEntry(new ZipEntry(file.getKey()));
+                    zip.write(file.getValue().getBytes(UTF_8));
+                }
+            }
+        } else {
+            try (TarArchiveOutputStream tar = tar(name)) {
+                for (Map.Entry<String, String> file : new TreeMap<>(files).entrySet()) {
+                    TarArchiveEntry entry = new TarArchiveEntry(file.getKey(), true);
+                    entry.setSize(file.getValue().length());
+                    tar.putArchiveEntry(entry);
+                    tar.write(file.getValue().getBytes(UTF_8));
+                    tar.closeArchiveEntry();
+                }
+            }
+        }
+        return folder.resolve(name);
+    }
+}

@@ -1,0 +1,50 @@
+package io.sunder.histories.convert;
+
+import io.sunder.histories.history.HistoryException;
+import io.sunder.histories.history.read.HistorySource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/** What a file contains after decompression, whatever its name. */
+public enum FileKind {
+    /** A history in JSON Lines or EDN, which can be checked as it is. */
+    HISTORY,
+    /** A history that must be imported by itself. */
+    CSV,
+    /** A log of another tool, which can be imported together with others. */
+    LOG,
+    ZIP,
+    TAR,
+    /** Anything else, including a file that cannot be read. Its reader reports the error. */
+    UNKNOWN;
+
+    private static final int TAR_MAGIC_POSITION = 257;
+
+    /** Detects the kind of a file. {@code fromStart} must return a source that reads it from its first byte. */
+    public static FileKind of(Supplier<HistorySource> fromStart) {
+        try {
+            String start;
+            try (InputStream in = fromStart.get().content().bytes()) {
+                start = new String(in.readNBytes(2 * TAR_MAGIC_POSITION), StandardCharsets.ISO_8859_1);
+            }
+            if (start.startsWith("PK\3\4")) {
+                return ZIP;
+            } else if (start.startsWith("ustar", TAR_MAGIC_POSITION) && start.indexOf('\0') >= 0) {
+                return TAR;
+            } else if (start.startsWith("{\"format\"") || start.startsWith("{\"index\"") || start.startsWith("{:")) {
+                return HISTORY; // without loading the import formats, which would slow down every check
+            }
+            return ImportFormats.detect(ImportFormats.firstLines(fromStart.get()))
+                    .map(format -> format instanceof ClientLog ? LOG : format instanceof CsvImport ? CSV : HISTORY)
+                    .orElse(UNKNOWN);
+        } catch (IOException | HistoryException e) {
+            return UNKNOWN;
+        }
+    }
+
+    public boolean isArchive() {
+        return this == ZIP || this == TAR;
+    }
+}
