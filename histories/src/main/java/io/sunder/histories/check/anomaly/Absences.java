@@ -219,7 +219,7 @@ final class Absences {
         return Optional.empty();
     }
 
-    /** Returns whether a record's place is below an offset. One without an offset precedes all that was sent later. */
+    /** Returns whether a record lies below an offset. One without an offset precedes all that was sent later. */
     private boolean isBelow(int row, long offset) {
         return hasOffset(row)
                 ? records.offset(row) < offset

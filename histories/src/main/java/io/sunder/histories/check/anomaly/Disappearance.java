@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * @param detail describes the evidence, as a clause
  */
 record Disappearance(Basis basis, Ruling deletion, Ruling ruling, long event, Supplier<String> detail) {
-    /** The kind of evidence. */
+    /** The kind of evidence, which also decides under which anomaly the record is listed. */
     enum Basis {
         /** The topic is gone, or a read that is declared complete lacks the record. */
         WHOLE_LOG,

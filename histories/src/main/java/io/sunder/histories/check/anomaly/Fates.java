@@ -157,15 +157,16 @@ final class Fates {
         if (gone == null || gone.basis() == Basis.CONFLICT) {
             return false;
         }
-        return records.wasRead(row) && gone.basis() == Basis.REPLACED
+        return (records.wasRead(row) && gone.basis() == Basis.REPLACED)
                 || (!records.duplicated(row) && (!records.wasRead(row) || gone.basis() == Basis.WHOLE_LOG));
     }
 
+    /** Returns the contest at an offset, unless all its records but one are lost in any case. */
     Optional<Contest> contestAt(long offset) {
         return Optional.ofNullable(contests.get(offset));
     }
 
-    /** Returns the rows that are absent, or that no reader has confirmed. */
+    /** Returns the expected rows that may be absent or unread. All others were served. */
     IntStream doubted() {
         return doubted.stream();
     }

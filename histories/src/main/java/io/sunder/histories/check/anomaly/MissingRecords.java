@@ -88,7 +88,7 @@ public final class MissingRecords {
         }
         boolean vanished = records.wasRead(row) && gone.basis() != Basis.WHOLE_LOG;
         if (!vanished && !lost && records.duplicated(row) && ruling.isPermitted()) {
-            return;
+            return; // a retry has replaced a copy that no consumer had received
         }
         boolean misrouted = !vanished && isPhantomElsewhere(records.value(row));
         boolean torn = !vanished
@@ -99,8 +99,8 @@ public final class MissingRecords {
             (torn ? partition.scope().missing() : partition.scope().lost())
                     .add(new MissingRecord(partition.number(), row, ruling, gone.event(), gone.detail()));
         }
-        // In a forbidden conflict, a record that was only read may be one that never belonged to the log.
-        if (records.acked(row) || (vanished && !(gone.basis() == Basis.CONFLICT && ruling.isForbidden()))) {
+        // Beside a violation, a record that was only read may be one that never belonged to the log.
+        if (records.acked(row) || (vanished && !(listedElsewhere && ruling.isForbidden()))) {
             AnomalyKind kind = vanished ? AnomalyKind.VANISHED_READ : kind(ruling);
             report.add(anomaly(kind, ruling, row, gone.detail(), gone.event())
                     .consequenceIf(listedElsewhere || misrouted || torn)
@@ -147,24 +147,23 @@ public final class MissingRecords {
     }
 
     private void count() {
-        long[] counts = new long[Fate.values().length];
-        long acknowledged = 0;
-        long forbidden = 0;
-        long lostAfterRead = 0;
+        long served = 0;
+        RecordCounts others = RecordCounts.NONE;
         for (int row = 0; row < records.size(); row++) {
             if (records.acked(row) && !records.isCopy(row)) {
-                Fate fate = fates.of(row);
-                acknowledged++;
-                counts[fate.ordinal()]++;
-                if (fate == Fate.LOST) {
-                    forbidden += isForbidden(row) ? 1 : 0;
-                    lostAfterRead += records.occurrences(row).intStream().anyMatch(records::wasRead) ? 1 : 0;
+                switch (fates.of(row)) {
+                    case SERVED -> served++;
+                    case DELETED -> others = others.plus(new RecordCounts(1, 0, 0, 0, 0));
+                    case UNDECIDED -> others = others.plus(new RecordCounts(1, 0, 0, 0, 1));
+                    case LOST -> {
+                        boolean read = records.occurrences(row).intStream().anyMatch(records::wasRead);
+                        others = others.plus(new RecordCounts(1, 1, isForbidden(row) ? 1 : 0, read ? 1 : 0, 0));
+                    }
                 }
             }
         }
-        report.add(new RecordCounts(
-                acknowledged, counts[Fate.LOST.ordinal()], forbidden, lostAfterRead, counts[Fate.UNDECIDED.ordinal()]));
-        report.compared(Guarantee.DURABILITY, counts[Fate.SERVED.ordinal()], "record");
+        report.add(others.plus(new RecordCounts(served, 0, 0, 0, 0)));
+        report.compared(Guarantee.DURABILITY, served, "record");
     }
 
     private boolean isForbidden(int row) {

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /**
  * Detects {@code inconsistent-offsets}: two values were read or acknowledged at one offset. There is one finding per
- * offset. Records that are already reported as lost do not count.
+ * offset. Records that {@link Fates} finds lost for another reason do not count.
  *
  * <p>Also detects {@code duplicate}: one value is at two offsets or, in a history without offsets, is returned twice to
  * one reader. There is one finding per value. A truncation excuses it only if it removed one of the copies.

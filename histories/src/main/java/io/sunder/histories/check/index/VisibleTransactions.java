@@ -17,7 +17,7 @@ public final class VisibleTransactions {
     private final int[] seenPartition;
     private final int[] seenRow;
 
-    /** The transactions with an unknown outcome that must have committed. */
+    /** The transactions that have an unknown outcome, and must have committed. */
     private final BitSet proven = new BitSet(0);
 
     /** Finds the transactions of which a consumer read a record, and places the records of those that this settles. */
