@@ -146,6 +146,7 @@ class ArchitectureTest {
                         "com.github.luben.zstd..",
                         "us.bpsm.edn..",
                         "org.HdrHistogram..",
+                        "org.apache.commons.text..",
                         "org.jspecify..")
                 .check(CLASSES);
     }

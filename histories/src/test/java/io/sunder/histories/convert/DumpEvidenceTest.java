@@ -123,7 +123,7 @@ class DumpEvidenceTest {
                 .transactional(2, 4, "pay")
                 .commit(3, 4);
 
-        assertEquals("valid", run(log, kcat(0, 2, "", "pay")).waived().result());
+        assertEquals("valid", run(log, kcat(0, 2, "", "pay")).result());
         assertEquals(
                 "valid", run(log, kcat(0, 2, "", "pay")).acknowledged("pay").result());
         assertEquals(

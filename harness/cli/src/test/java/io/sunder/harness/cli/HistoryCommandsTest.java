@@ -153,7 +153,7 @@ class HistoryCommandsTest {
         assertEquals(ExitCode.INVALID, all.exitCode);
         List<String> lines = all.out.lines().toList();
         assertEquals(5, lines.size(), all.out);
-        String[] verdicts = {"error", "valid", "error", "invalid", "unknown"};
+        String[] verdicts = {"refused", "valid", "refused", "invalid", "unknown"};
         for (int i = 0; i < verdicts.length; i++) {
             assertTrue(lines.get(i).contains("\"verdict\":\"" + verdicts[i] + "\""), lines.get(i));
         }
@@ -237,7 +237,8 @@ class HistoryCommandsTest {
     void aTruncatedHistoryIsExportedWithAWarning() throws IOException {
         Ended ended = sunder("export", file("torn.jsonl", VALID + "{\"ind"), "--format", "edn");
         assertEquals(ExitCode.VALID, ended.exitCode);
-        assertEquals(4, ended.out.lines().count());
+        assertEquals(5, ended.out.lines().count());
+        assertTrue(ended.out.contains("missing-evidence"), ended.out);
         assertTrue(ended.err.contains("warning: the history is truncated: line 5"), ended.err);
     }
 
@@ -278,7 +279,7 @@ class HistoryCommandsTest {
         Ended ended = sunder("check", file("a", VALID.replace("send", "produce").replace("poll", "fetch")));
 
         assertEquals(ExitCode.UNKNOWN, ended.exitCode);
-        assertTrue(ended.out.contains("unsupported f were not checked: fetch, produce"), ended.out);
+        assertTrue(ended.out.contains("the operations fetch, produce"), ended.out);
     }
 
     @Test

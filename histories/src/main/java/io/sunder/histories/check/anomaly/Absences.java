@@ -183,6 +183,7 @@ final class Absences {
     /** A read without an end offset may end at an open transaction, unless it has a record that was sent later. */
     private Optional<Disappearance> notInCompleteRead(int row) {
         return index.completeRead()
+                .filter(read -> !partition.history().hasGaps())
                 .filter(read ->
                         records.occurrences(row).intStream().allMatch(copy -> lastShown(copy) < read.startEvent()))
                 .filter(read ->
@@ -203,7 +204,7 @@ final class Absences {
      * record which none of them received is missing.
      */
     private Optional<Disappearance> passed(int row) {
-        if (records.wasRead(row)) {
+        if (records.wasRead(row) || partition.history().hasGaps()) {
             return Optional.empty();
         }
         long highest = index.highestUnassignedRead();

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Finds the final read in a history. After the last heal, it consists of an assignment that seeks to the beginning, an
@@ -130,6 +131,20 @@ public final class FinalReads {
             last.endOffsets.put(partition, response);
         } else if (!readerRequestedEndOffsets) {
             attempts.forEach(other -> other.endOffsets.putIfAbsent(partition, response));
+        }
+    }
+
+    /** Ends all attempts with what they have read so far, because some of their later polls may be missing. */
+    void endAttempts(int partitions) {
+        for (int i = attempts.size(); i > 0; i--) {
+            Attempt open = attempts.removeFirst();
+            long[] highest =
+                    IntStream.range(0, partitions).mapToLong(open.highestOffset).toArray();
+            attempts.addLast(new Attempt(
+                    open.process,
+                    open.seekEvent,
+                    open.endOffsets,
+                    partition -> partition < partitions ? highest[partition] : -1));
         }
     }
 

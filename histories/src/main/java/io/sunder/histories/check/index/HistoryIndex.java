@@ -86,6 +86,7 @@ public final class HistoryIndex implements HistoryVisitor {
     private @Nullable FaultPeriods faultPeriods;
     private @Nullable VisibleTransactions visibleTransactions;
     private Requirements requirements;
+    private boolean hasGaps;
 
     private HistoryIndex(Requirements requirements) {
         this.requirements = requirements;
@@ -158,7 +159,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     @Override
     public void invoked(Event event, OpenOperation operation) {
-        times.add(event.index(), event.time());
+        advance(event);
         clients.invoked(event);
         if (event.kind().sends()) {
             sends.invoked(event, operation);
@@ -174,7 +175,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     @Override
     public void completed(Event event, OpenOperation operation) {
-        times.add(event.index(), event.time());
+        advance(event);
         tally.add(operation.kind(), operation.f(), event.type(), event.error());
         if (!operation.kind().sends() && !operation.kind().polls()) {
             positions.completed(event, operation);
@@ -211,21 +212,21 @@ public final class HistoryIndex implements HistoryVisitor {
     @Override
     public void crashed(Event event) {
         progress.crashed(event);
-        times.add(event.index(), event.time());
+        advance(event);
         tally.add(event.kind(), event.f(), EventType.INFO, event.error());
         positions.crashed(event);
     }
 
     @Override
     public void rebalanced(Event event) {
-        times.add(event.index(), event.time());
+        advance(event);
         positions.rebalanced(event);
     }
 
     @Override
     public void nemesis(Event event) {
         progress.nemesis(event);
-        times.add(event.index(), event.time());
+        advance(event);
         if (faults.onEvent(event)) {
             finalReads.faultChanged(event.index());
             sendSlots.faultChanged(event, event.nemesis().orElseThrow() instanceof FaultEvent.Ended);
@@ -236,7 +237,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     @Override
     public void observed(Event event) {
-        times.add(event.index(), event.time());
+        advance(event);
         if (!externalLogs.onObserved(event)) {
             cluster.onObserved(event);
         }
@@ -258,6 +259,21 @@ public final class HistoryIndex implements HistoryVisitor {
         if (operation.kind() == OperationKind.POLL) {
             readDelays.waiter(consumers.of(operation.process())).polled(operation.invokeIndex(), times.lastTime());
         }
+    }
+
+    /** Missing events may be sends, polls or assignments, so no check may conclude that these did not occur. */
+    private void advance(Event event) {
+        times.add(event.index(), event.time());
+        if (event.followsGap()) {
+            hasGaps = true;
+            positions.gapBefore(event.index());
+            finalReads.endAttempts(partitionCount());
+        }
+    }
+
+    /** Returns whether the indexes skip events, other than in a slice. */
+    public boolean hasGaps() {
+        return hasGaps;
     }
 
     /** Returns the index of the partition with the given id. */
@@ -352,7 +368,7 @@ public final class HistoryIndex implements HistoryVisitor {
      * nothing.
      */
     public boolean recordsSends() {
-        return sends.any() && expectations().sends();
+        return sends.any() && expectations().sends() && !hasGaps;
     }
 
     /** Returns the length in milliseconds from which a period without acknowledgements is reported. */

@@ -37,6 +37,7 @@ public final class PositionTracker implements HistoryVisitor {
     private final Assignments assignments;
     private boolean alwaysRewinds;
     private boolean logsRebalances;
+    private long afterGapEvent = EventIndex.NONE;
 
     /**
      * Creates a tracker that adds the consumers and groups of a history to an empty registry.
@@ -85,6 +86,11 @@ public final class PositionTracker implements HistoryVisitor {
     @Override
     public void rebalanced(Event event) {
         assignments.rebalanced(event);
+    }
+
+    /** Notes that events are missing before an event. They may have moved any consumer. */
+    public void gapBefore(long event) {
+        afterGapEvent = event;
     }
 
     private void polled(TrackedConsumer consumer, Event event, OpenOperation operation) {
@@ -212,6 +218,7 @@ public final class PositionTracker implements HistoryVisitor {
             return false; // the operation would list a rebalance between its own polls
         }
         return group.members > 1
+                || at.event < afterGapEvent
                 || group.changedAt > at.event
                 || poll.time() - at.nanos > MAX_POLL_INTERVAL_NANOS
                 || faults.clientsDisruptedSince(member.confirmedEvent);
@@ -232,7 +239,9 @@ public final class PositionTracker implements HistoryVisitor {
             if ((back || (offset - 1 > passed && (!fresh || at.seekEvent != EventIndex.NONE))) && !consumer.shares) {
                 long fromEvent = fresh ? at.seekEvent : member ? at.pollEvent : at.event;
                 Jump jump = new Jump(back ? at.last : passed, fromEvent, offset, i, withinPoll);
-                receivers.forEach(steps -> steps.jumped(consumer, at, jump, poll));
+                if (withinPoll || fromEvent >= afterGapEvent) {
+                    receivers.forEach(steps -> steps.jumped(consumer, at, jump, poll));
+                }
             }
             passed = withinPoll ? Math.max(passed, offset) : offset;
             withinPoll = true;

@@ -5,6 +5,7 @@ import io.sunder.histories.convert.merge.ImportedEvents.Polled;
 import io.sunder.histories.history.event.TransactionEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ public final class DumpedPartition {
 
     private final Set<Polled> aborted = new HashSet<>();
     private final Set<Polled> undecided = new HashSet<>();
+    /** The offset of each value that has not aborted, unless it has several. Built on first use. */
+    private final Map<String, Long> onlyCopies = new HashMap<>();
 
     /** Creates the partition from its replicas, and the name of the file in which each starts, by replica number. */
     DumpedPartition(String name, SortedMap<Integer, DumpedReplica> replicas, Map<Integer, String> files) {
@@ -132,6 +135,19 @@ public final class DumpedPartition {
     /** Returns whether any replica has an abort marker for the record. */
     boolean isAborted(DumpedRecord record) {
         return aborted.contains(identity(record));
+    }
+
+    /** Returns whether the dumps have a value at an offset, and otherwise only in aborted transactions. */
+    boolean hasOnlyCopyAt(long offset, String value) {
+        if (onlyCopies.isEmpty()) {
+            records()
+                    .filter(record -> !isAborted(record))
+                    .forEach(record -> onlyCopies.merge(
+                            record.value(),
+                            record.offset(),
+                            (one, other) -> one.equals(other) ? one : ImportListener.NO_OFFSET));
+        }
+        return onlyCopies.getOrDefault(value, ImportListener.NO_OFFSET) == offset;
     }
 
     /** Returns whether the record is transactional, and the most recent log does not show its outcome. */

@@ -161,10 +161,16 @@ public final class ImportIndex implements ImportListener {
                 || hasLoggedSend(partition, value)) {
             return value;
         }
-        if (hasClientRecords) {
+        if (hasClientRecords && !isWrittenOnceInDump(partition, offset, value)) {
             warnNotUnique(value);
         }
         return value + "@" + offset;
+    }
+
+    /** Returns whether a dump shows that this copy of a value has aborted, or that all its other copies have. */
+    private boolean isWrittenOnceInDump(String partition, long offset, String value) {
+        DumpedPartition dumped = dumps.get(partition);
+        return isAbortedInDump(partition, offset, value) || (dumped != null && dumped.hasOnlyCopyAt(offset, value));
     }
 
     private boolean isAbortedInDump(String partition, long offset, String value) {

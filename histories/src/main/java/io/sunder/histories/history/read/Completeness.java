@@ -26,7 +26,8 @@ final class Completeness {
     void event(Event event, long previousEvent) {
         slice |= event.inSlice;
         long skipped = event.index() - previousEvent - 1;
-        if (skipped > 0 && event.index() > 1) {
+        event.followsGap = skipped > 0 && event.index() > 1 && !slice;
+        if (event.followsGap) {
             firstMissingEvent = missingEvents == 0 ? previousEvent + 1 : firstMissingEvent;
             missingEvents += skipped;
         }
@@ -42,7 +43,7 @@ final class Completeness {
                 .or(() -> Optional.of("its header declares the event " + NemesisEvent.END.f() + ", which is absent")
                         .filter(why -> awaitsEnd && !slice))
                 .ifPresent(why -> missing.add(MissingEvidence.ofTruncation(why)));
-        if (missingEvents > 0 && !slice) {
+        if (missingEvents > 0) {
             missing.add(MissingEvidence.of(
                     "a part of the history",
                     "the indexes skip " + missingEvents + " event(s), starting with event " + firstMissingEvent));

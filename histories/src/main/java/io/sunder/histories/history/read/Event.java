@@ -54,6 +54,8 @@ public final class Event {
     /** Set in the first event of a slice that has no header. */
     boolean inSlice;
 
+    boolean followsGap;
+
     long commitInvoked = UNKNOWN_COMMIT;
 
     boolean polls;
@@ -326,6 +328,11 @@ public final class Event {
     /** Returns whether every poll in the event has a result, which may be empty. */
     public boolean hasPollResults() {
         return hasPollResults;
+    }
+
+    /** Returns whether events are missing directly before this one. What a slice omits does not count. */
+    public boolean followsGap() {
+        return followsGap;
     }
 
     public int groups() {

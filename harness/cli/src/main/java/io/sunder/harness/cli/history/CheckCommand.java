@@ -195,7 +195,7 @@ public final class CheckCommand implements Callable<Integer> {
             System.out.println(JsonNodeFactory.instance
                     .objectNode()
                     .put("format", "sunder-verdict/1")
-                    .put("verdict", "error")
+                    .put("verdict", code == ExitCode.USAGE ? "refused" : "error")
                     .put("history", source.name())
                     .put("error", message));
         }

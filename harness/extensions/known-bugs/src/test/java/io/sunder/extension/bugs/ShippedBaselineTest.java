@@ -431,7 +431,8 @@ public class ShippedBaselineTest {
                     1,
                     parts[0],
                     "txn",
-                    send + ",'consumed':{'group':'g','input-0':" + List.of(consumed, consumed + 1) + "}");
+                    (parts[0].equals("ok") ? send.replace("['poll']", "['poll',{}]") : send)
+                            + ",'consumed':{'group':'g','input-0':" + List.of(consumed, consumed + 1) + "}");
         }
 
         assertThat(groups(SyntheticRun.header("3.9.1"), dump(log)))
