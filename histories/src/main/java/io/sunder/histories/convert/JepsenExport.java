@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes rows as the operations that {@code jepsen.history} requires: each has an index, and each completion of a client
- * has an invocation. Sunder can read all evidence back:
+ * Writes rows as the operations that {@code jepsen.history} requires: each has an index, and each completion of a
+ * client has an invocation. Sunder can read all evidence back:
  *
  * <ul>
  *   <li>The header becomes a field of the first operation.

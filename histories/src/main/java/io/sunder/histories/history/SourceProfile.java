@@ -14,7 +14,7 @@ public final class SourceProfile {
 
     private SourceProfile() {}
 
-    /** Returns the fields in which a tool's clients differ from {@link Contract#strictest}; none for an unknown tool. */
+    /** Returns the fields in which a tool's clients differ from {@link Contract#strictest}, if any are known. */
     public static ObjectNode contractFields(String tool) {
         ObjectNode fields = JsonNodeFactory.instance.objectNode();
         switch (tool) {

@@ -115,6 +115,19 @@ class HistoryInputsTest {
     }
 
     @Test
+    void eachRunOfAnUnpackedArtifactIsCheckedButOnlyTheLatestOfAStore() throws IOException {
+        write("ci/a/20270101T000000.000Z/history.jsonl.zst", INVALID);
+        Path newest =
+                write("ci/a/20270102T000000.000Z/history.jsonl.zst", VALID).getParent();
+
+        assertThat(outcomes("~ci")).containsExactly("invalid", "valid");
+        assertThat(outcomes("~ci/latest")).containsExactly("valid");
+        sunder("report ~ci").expect(ExitCode.VALID, "20270102");
+        Files.createSymbolicLink(folder.resolve("ci/latest"), newest);
+        assertThat(outcomes("~ci")).containsExactly("valid");
+    }
+
+    @Test
     void eachRunOfAnArtifactIsChecked() throws IOException {
         archive(
                 "ci.zip",

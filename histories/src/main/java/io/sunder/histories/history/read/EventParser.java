@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ArrayNode;
  * events, and for events whose {@code value} precedes their {@code f} and {@code process}.
  */
 public final class EventParser {
-    /** Precedes the number of the process in a rebalance that was exported for Jepsen, whose clients cannot have one. */
+    /** Precedes the process number of a rebalance in an export for Jepsen, whose clients have no such event. */
     public static final String MEMBER = "member-";
 
     private static final Acks[] ACKS = Acks.values();

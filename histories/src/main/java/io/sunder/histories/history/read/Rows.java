@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Splits a history into rows and passes them to a handler. A row is one top-level object of the file: the header or an
- * event. A truncated last row is missing evidence, and a malformed row an error. A history in EDN that has no header gets
- * {@linkplain SourceProfile#jepsenHeader that of Jepsen} as its first row.
+ * event. A truncated last row is missing evidence, and a malformed row an error. A history in EDN that has no header
+ * gets {@linkplain SourceProfile#jepsenHeader that of Jepsen} as its first row.
  */
 public final class Rows {
     /** A mapper with size limits that no legitimate history reaches. */

@@ -76,7 +76,7 @@ final class Archive {
         }
     }
 
-    /** Writes a file, unless it is an index of Kafka, which is preallocated and mostly zeros. Returns whether it did. */
+    /** Writes a file and returns true, unless it is an index of Kafka, which is preallocated and mostly zeros. */
     private boolean write(String name, InputStream content) throws IOException {
         Path file = resolve(name);
         if (name.endsWith(".index") || name.endsWith(".timeindex")) {

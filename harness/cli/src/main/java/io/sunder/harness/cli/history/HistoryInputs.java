@@ -39,12 +39,13 @@ final class HistoryInputs {
 
     /** Returns the histories that the arguments name. An unreadable one throws only when its source is requested. */
     List<HistoryInput> resolve(List<String> arguments) {
-        return resolveFiles(files(arguments));
+        return resolveFiles(files(arguments, true));
     }
 
-    /** Returns the only history that the arguments name, by default the latest run, or throws {@link UsageException}. */
+    /** Returns the only history that the arguments name, by default the latest run. Several are a usage error. */
     HistoryInput resolveOne(List<String> arguments) {
-        List<InputFile> files = files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments);
+        List<InputFile> files =
+                files(arguments.isEmpty() && lists.all().isEmpty() ? List.of("latest") : arguments, false);
         for (InputFile file : files) {
             HistorySource source = file.input().source().get();
             if (file.kind() == FileKind.UNKNOWN && source.file().isEmpty()) {
@@ -61,10 +62,10 @@ final class HistoryInputs {
         return inputs.get(0);
     }
 
-    private List<InputFile> files(List<String> arguments) {
+    private List<InputFile> files(List<String> arguments, boolean everyRun) {
         lists.validate(arguments.stream().map(Path::of));
         return arguments.stream()
-                .flatMap(argument -> InputFiles.of(Path.of(argument), store).stream())
+                .flatMap(argument -> InputFiles.of(Path.of(argument), store, everyRun).stream())
                 .toList();
     }
 

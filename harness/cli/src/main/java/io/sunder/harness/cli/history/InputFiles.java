@@ -51,14 +51,18 @@ final class InputFiles {
         origin = argument;
     }
 
-    /** Returns at least one file. If the argument cannot be read, the source of that file throws the error. */
-    static List<InputFile> of(Path argument, StoreOption store) {
+    /**
+     * Returns at least one file. If the argument cannot be read, the source of that file throws the error.
+     *
+     * @param everyRun whether a directory without a link to its latest run stands for all its runs, or for the newest
+     */
+    static List<InputFile> of(Path argument, StoreOption store, boolean everyRun) {
         InputFiles files = new InputFiles(argument);
         try {
-            files.add(argument, store);
+            files.add(argument, store, everyRun);
             return files.found;
-        } catch (IOException | UncheckedIOException e) {
-            String reason = IoReason.of(e instanceof UncheckedIOException io ? io.getCause() : (IOException) e);
+        } catch (IOException e) {
+            String reason = IoReason.of(e);
             Supplier<HistorySource> failure = () -> {
                 throw new HistoryException(argument, 0, "cannot be read: " + Printable.line(reason));
             };
@@ -83,8 +87,12 @@ final class InputFiles {
         return directory;
     }
 
-    private void add(Path argument, StoreOption store) throws IOException {
-        Path file = store.history(argument.toString());
+    private void add(Path argument, StoreOption store, boolean everyRun) throws IOException {
+        Path latest = store.history(argument.toString());
+        boolean collection = Files.isDirectory(argument)
+                && !Files.isSymbolicLink(argument.resolve("latest"))
+                && !latest.equals(RunDirectory.of(argument).history());
+        Path file = everyRun && collection ? argument : latest;
         if (!file.equals(argument)) {
             boolean usual = store.directory.equals(new StoreOption().directory);
             String storeOption = usual ? "" : " --store " + NextCommands.word(store.directory);
@@ -147,6 +155,8 @@ final class InputFiles {
         List<Path> files;
         try (Stream<Path> all = Files.walk(root)) {
             files = all.filter(Files::isRegularFile).sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
         }
         List<Path> runs = histories(files);
         List<Path> chosen = runs.isEmpty() ? evidence(root, files) : runs;
