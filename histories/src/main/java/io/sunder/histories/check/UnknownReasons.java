@@ -6,7 +6,9 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.finding.RunEvidence;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.progress.StalledService;
+import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
@@ -73,10 +75,22 @@ final class UnknownReasons {
                         Kind.NO_REMOTE_READ,
                         "vacuous: no record of the tiered topic " + topic
                                 + " was read after all replicas had deleted it locally"));
+        checked.partitions().forEach(partition -> unknown.unrequestedRecreation(partition.name()));
         unknown.stalls(checked);
         unknown.unseen(checked.findings());
 
         return unknown.reasons;
+    }
+
+    /** The rules compare nothing across a change of the topic id, so the broker must not be able to claim one. */
+    private void unrequestedRecreation(String partition) {
+        if (history.cluster().partition(partition).mayHaveBeenRecreated(EventIndex.NONE, EventIndex.NEVER)
+                && history.faults().topicDeletion(partition).isEmpty()) {
+            reasons.add(new UnknownReason(
+                    Kind.UNDECIDED_ANOMALY,
+                    partition + " has a new topic id, but the history has no request to delete the topic",
+                    List.of(Guarantee.REPLICATION)));
+        }
     }
 
     private void add(Kind kind, String message) {

@@ -120,7 +120,8 @@ class RulesOnReadsTest extends RuleTest {
     @Test
     void rule29ARecreatedTopicRestartsItsEpochs() {
         String history = "observer: a 2 epoch=0 isr=2,3%s\n" + THREE + ALL + "observer: a 3 epoch=0 isr=2,3%s\n";
-        expect("valid", history.formatted(" topic-id=x", " topic-id=y"));
+        // Nobody has asked for that, so the broker does not pass by reporting another id.
+        expect("unknown", history.formatted(" topic-id=x", " topic-id=y"));
         expect("invalid epoch-fork/violation*1", history.formatted(" topic-id=x", " topic-id=x"));
     }
 

@@ -225,7 +225,7 @@ final class Fates {
     private boolean outlasted(PartitionFinalRead read, int row) {
         return records.offset(row) < read.targetOffset()
                 ? partition.rules().cleanup().inFinalRead(row, read).isPermitted()
-                : !partition.rules().endOffsets().heldBack(row, read).isForbidden()
+                : partition.rules().endOffsets().heldBack(row, read).isPermitted()
                         || partition
                                 .losses()
                                 .ofRecord(row, read.responseEvent())

@@ -107,7 +107,7 @@ public final class GroupOrder {
         }
         int row = partition.firstSeenAtOrBeyond(startOffset - 1);
         return (row == Records.NONE || partition.seenEvent(row) > Math.max(move.offsetFetchAfter(), move.fromEvent()))
-                && (partition.mayBeLogStart(move.to(), absence(move)) || mayBeLogEnd(move));
+                && (partition.retainedBelow(move.to(), absence(move)).isEmpty() || mayBeLogEnd(move));
     }
 
     /** A correct client also commits beyond its last record, if transaction markers and aborted records follow it. */
@@ -148,9 +148,10 @@ public final class GroupOrder {
                 .rules()
                 .commits()
                 .loss(commit.writtenEvent(), commit.existedEvent(), move.event())
-                .or(() -> partition.mayBeLogStart(move.to(), absence(move))
-                        ? partition.rules().commits().expiry(commit.existedEvent(), move.event())
-                        : Ruling.FORBIDDEN)
+                .or(() -> partition.toLogStart(
+                        partition.rules().commits().expiry(commit.existedEvent(), move.event()),
+                        move.to(),
+                        absence(move)))
                 .or(() -> lostPosition(commit.acknowledged(), commit.event(), move))
                 .or(() ->
                         move.to() < move.from() ? lostPosition(move.from(), move.fromEvent(), move) : Ruling.FORBIDDEN);
@@ -213,11 +214,11 @@ public final class GroupOrder {
                     from,
                     move.to(),
                     row -> isSkippable(row, false)
-                            && partition
+                            && !partition
                                     .rules()
                                     .cleanup()
                                     .deletion(row, absence(move))
-                                    .isForbidden());
+                                    .isPermitted());
         }
         if (unreceived == Records.NONE) {
             int elsewhere =

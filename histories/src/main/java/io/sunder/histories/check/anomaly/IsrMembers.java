@@ -1,5 +1,6 @@
 package io.sunder.histories.check.anomaly;
 
+import io.sunder.histories.check.anomaly.PartitionCheck.RuledRecord;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LogEnd;
@@ -13,6 +14,7 @@ import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,7 +35,7 @@ public final class IsrMembers {
         Stream<LogEnd> polled = timeline.replicaReports().stream()
                 .filter(ReplicaReport::isPolled)
                 .map(poll -> new LogEnd(poll.broker(), poll.logEnd(), poll.asOfEvent(), poll.event()));
-        Set<List<Long>> reported = new HashSet<>();
+        Set<List<?>> reported = new HashSet<>();
         Stream.concat(partition.index().replicas().logEnds().stream(), polled)
                 .forEach(log -> partition
                         .rules()
@@ -41,8 +43,17 @@ public final class IsrMembers {
                         .committedBefore(log.endOffset(), log.requestEvent(), log.event())
                         .filter(commitment ->
                                 isIncomplete(partition, log, commitment) && !isReportedLost(partition, log))
-                        .filter(commitment -> reported.add(List.of((long) log.replica(), log.endOffset())))
-                        .ifPresent(commitment -> report(partition, report, log, commitment)));
+                        .ifPresent(commitment -> {
+                            // A replica that enters the ISR by an unclean election has the records only after it has
+                            // learned of that.
+                            Ruling ruling = partition
+                                    .replicaLosses()
+                                    .ofElectedReplica(log.replica(), commitment.event(), log.requestEvent());
+                            if (!ruling.isPermitted()
+                                    && reported.add(List.of(log.replica(), log.endOffset(), ruling.answer()))) {
+                                report(partition, report, log, commitment, ruling);
+                            }
+                        }));
         partition.index().replicas().logs().stream()
                 .filter(log -> log.batches().isEmpty()) // a dump may omit the first segments
                 .forEach(log -> checkLogStart(partition, report, log.replica()));
@@ -58,11 +69,9 @@ public final class IsrMembers {
             if (logStart > checkedOffset
                     && partition.timeline().wasInIsr(replica, read.requestEvent(), read.event())
                     && !partition.timeline().mayBeRecovering(replica, read.requestEvent(), read.event())) {
-                int row = partition
-                        .records()
-                        .firstBetween(checkedOffset, logStart, lacked -> partition.mustRetain(lacked, replica, read));
-                if (row != Records.NONE) {
-                    reportLogStart(partition, report, replica, logStart, row, read.event());
+                Optional<RuledRecord> lacked = partition.deletedTooEarly(checkedOffset, logStart, replica, read);
+                lacked.ifPresent(record -> reportLogStart(partition, report, replica, logStart, record, read.event()));
+                if (lacked.isPresent() && lacked.get().ruling().isForbidden()) {
                     return;
                 }
                 // A record that took its offset after this read is judged at a later one.
@@ -71,10 +80,11 @@ public final class IsrMembers {
                         .firstBetween(
                                 checkedOffset,
                                 logStart,
-                                lacked -> partition.evidence().committedEvent(lacked) > read.event()
-                                        && partition
+                                row -> partition.evidence().committedEvent(row) > read.event()
+                                        && !partition
                                                 .losses()
-                                                .mayBeOfAnotherLog(lacked, read.requestEvent(), read.event()));
+                                                .ofAnotherLog(row, read.requestEvent(), read.event())
+                                                .isForbidden());
                 checkedOffset =
                         later == Records.NONE ? logStart : partition.records().offset(later);
             }
@@ -82,7 +92,8 @@ public final class IsrMembers {
     }
 
     private static void reportLogStart(
-            PartitionCheck partition, Report report, int replica, long logStart, int row, long readEvent) {
+            PartitionCheck partition, Report report, int replica, long logStart, RuledRecord record, long readEvent) {
+        int row = record.row();
         long offset = partition.records().offset(row);
         long committedEvent = partition.evidence().committedEvent(row);
         String text = "replica " + replica + " of " + partition.name() + " was in the ISR with log start offset "
@@ -92,7 +103,7 @@ public final class IsrMembers {
         report.add(partition
                 .anomaly(
                         AnomalyKind.INCOMPLETE_ISR_MEMBER,
-                        Ruling.FORBIDDEN,
+                        record.ruling(),
                         offset,
                         row,
                         () -> text,
@@ -103,18 +114,13 @@ public final class IsrMembers {
 
     /**
      * A replica that loses its disk stays in the ISR until the controller notices, so it counts only after it has
-     * rejoined. One that enters the ISR by an unclean election counts only after it has learned of that.
+     * rejoined.
      */
     private static boolean isIncomplete(PartitionCheck partition, LogEnd log, Commitment commitment) {
         PartitionTimeline timeline = partition.timeline();
         return timeline.wasInIsr(log.replica(), log.requestEvent(), log.event())
                 && !timeline.mayHaveBeenRecreated(commitment.event(), log.event())
-                && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event())
-                && partition
-                        .rules()
-                        .replicaLosses()
-                        .ofElectedReplica(log.replica(), commitment.event(), log.requestEvent())
-                        .isForbidden();
+                && !timeline.mayBeRecovering(log.replica(), log.requestEvent(), log.event());
     }
 
     /** Returns whether the first record that a log lacks is lost for all consumers, which is a violation of its own. */
@@ -126,11 +132,12 @@ public final class IsrMembers {
                 .anyMatch(row -> partition.reportedRecords().lost(row) && partition.hasViolation(row));
     }
 
-    private static void report(PartitionCheck partition, Report report, LogEnd log, Commitment commitment) {
+    private static void report(
+            PartitionCheck partition, Report report, LogEnd log, Commitment commitment, Ruling ruling) {
         int row = EndOffsetOrder.committedRow(partition, commitment, log.endOffset());
         report.add(partition.anomaly(
                 AnomalyKind.INCOMPLETE_ISR_MEMBER,
-                Ruling.FORBIDDEN,
+                ruling,
                 log.endOffset(),
                 Records.NONE,
                 () -> "replica " + log.replica() + " of " + partition.name() + " was in the ISR with log end offset "

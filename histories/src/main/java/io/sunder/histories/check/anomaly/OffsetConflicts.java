@@ -15,6 +15,7 @@ import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.ints.IntList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,32 +96,34 @@ final class OffsetConflicts {
 
     /** Examines an offset of which all records but one are reported as lost. */
     private void afterLoss(long offset) {
-        unexplainedDivergence(offset)
-                .ifPresentOrElse(
-                        conflict -> report.add(inconsistent(Ruling.FORBIDDEN, conflict)),
-                        () -> conflictWithLostRecord(offset));
+        unexplainedDivergence(offset).ifPresentOrElse(report::add, () -> conflictWithLostRecord(offset));
     }
 
     /**
      * The logs must have diverged when both records had been seen. A later truncation explains only the loss of one.
      */
-    private Optional<Records.Conflict> unexplainedDivergence(long offset) {
+    private Optional<Anomaly> unexplainedDivergence(long offset) {
         int[] rows = records.rowsAt(offset).toIntArray();
         if (IntStream.of(rows).anyMatch(partition::hasViolation)) {
             return Optional.empty();
         }
-        Losses losses = partition.losses();
         return IntStream.of(rows)
                 .boxed()
                 .flatMap(row -> IntStream.of(rows)
                         .filter(later -> partition.seenEvent(row) < partition.seenEvent(later))
                         .mapToObj(later -> new Records.Conflict(offset, row, later, partition.seenEvent(later))))
-                .filter(pair -> losses.ofRecord(pair.row(), pair.event())
-                        .or(() -> losses.ofRecord(pair.otherRow(), pair.event()))
-                        .or(() -> losses.ofRestoration(pair.row(), pair.otherRow(), pair.event()))
-                        .or(() -> losses.ofRestoration(pair.otherRow(), pair.row(), pair.event()))
-                        .isForbidden())
-                .findFirst();
+                .filter(pair -> !divergence(pair).isPermitted())
+                .max(Comparator.comparing(pair -> divergence(pair).answer()))
+                .map(pair -> inconsistent(divergence(pair), pair)
+                        .consequenceIf(!divergence(pair).isForbidden()));
+    }
+
+    private Ruling divergence(Records.Conflict pair) {
+        Losses losses = partition.losses();
+        return losses.ofRecord(pair.row(), pair.event())
+                .or(() -> losses.ofRecord(pair.otherRow(), pair.event()))
+                .or(() -> losses.ofRestoration(pair.row(), pair.otherRow(), pair.event()))
+                .or(() -> losses.ofRestoration(pair.otherRow(), pair.row(), pair.event()));
     }
 
     /** The loss is listed. Readers have disagreed nevertheless, if they received both the lost record and another. */

@@ -114,7 +114,7 @@ public final class PartitionCheck {
     }
 
     /** A record, the ruling on it, and the number of records that were considered. */
-    record RuledRecord(int row, Ruling ruling, int count) {}
+    public record RuledRecord(int row, Ruling ruling, int count) {}
 
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
     public PartitionCheck(Scope scope, int number) {
@@ -301,31 +301,55 @@ public final class PartitionCheck {
                 && evidence.committedEvent(row) != EventIndex.NEVER;
     }
 
-    /** Returns whether compaction may have removed a record that a read of a replica did not find. */
-    public boolean mayBeCompacted(int row, int replica, long requestEvent, long readEvent) {
-        return !rules.cleanup()
-                .deletion(row, Absence.onReplica(replica, requestEvent, readEvent))
-                .isForbidden();
+    /** Rules on the compaction of a record that a read of a replica did not find. */
+    public Ruling compaction(int row, int replica, long requestEvent, long readEvent) {
+        return rules.cleanup().deletion(row, Absence.onReplica(replica, requestEvent, readEvent));
     }
 
     /**
-     * Returns whether nothing entitled a replica to move its log start offset past a committed record before a read. A
-     * record that has a finding of its own does not count.
+     * Returns the {@link #firstUnexcused} committed record in a range of offsets past which a replica had moved its log
+     * start offset before a read. A record that has a finding of its own does not count.
      */
-    public boolean mustRetain(int row, int replica, ReplicaOffsets read) {
-        long offset = records().offset(row);
+    public Optional<RuledRecord> deletedTooEarly(long fromOffset, long toOffset, int replica, ReplicaOffsets read) {
+        if (timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event())) {
+            return Optional.empty();
+        }
         Absence absence = new Absence(OptionalInt.of(replica), read.requestEvent(), read.event(), false);
-        return records().sent(row)
-                && evidence.committedEvent(row) != EventIndex.NEVER
-                && !hasViolation(row)
-                && !reportedRecords.lost(row)
-                && !losses().mayBeOfAnotherLog(row, read.requestEvent(), read.event())
-                && !timeline().mayHaveBeenRecreated(EventIndex.NONE, read.event())
-                && rules.cleanup()
+        return firstUnexcused(
+                fromOffset,
+                toOffset,
+                row -> records().sent(row)
+                        && evidence.committedEvent(row) != EventIndex.NEVER
+                        && !hasViolation(row)
+                        && !reportedRecords.lost(row),
+                row -> rules.cleanup()
                         .deletion(row, absence)
-                        .or(() -> losses().ofRecordAt(offset))
-                        .or(() -> replicaLosses().ofOutdatedReplica(replica, offset, read.requestEvent(), read.event()))
-                        .isForbidden();
+                        .or(() -> losses().ofAnotherLog(row, read.requestEvent(), read.event()))
+                        .or(() -> losses().ofRecordAt(records().offset(row)))
+                        .or(() -> replicaLosses()
+                                .ofOutdatedReplica(replica, records().offset(row), read.requestEvent(), read.event())));
+    }
+
+    /**
+     * Searches the matching records from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Returns the first
+     * whose ruling is forbidden, or else the first whose ruling is undecided; empty only if all are permitted.
+     */
+    public Optional<RuledRecord> firstUnexcused(
+            long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
+        List<RuledRecord> undecided = new ArrayList<>(0);
+        int forbidden = records().firstBetween(fromOffset, toOffset, row -> {
+            if (!filter.test(row)) {
+                return false;
+            }
+            Ruling ruling = rule.apply(row);
+            if (undecided.isEmpty() && ruling.answer() == Ruling.Answer.UNDECIDED) {
+                undecided.add(new RuledRecord(row, ruling, 1));
+            }
+            return ruling.isForbidden();
+        });
+        return forbidden == Records.NONE
+                ? undecided.stream().findFirst()
+                : Optional.of(new RuledRecord(forbidden, Ruling.FORBIDDEN, 1));
     }
 
     /** Calls the consumer with each row inside a gap. */
@@ -335,8 +359,8 @@ public final class PartitionCheck {
 
     /**
      * Returns the first record with the strictest ruling among the matching ones from {@code fromOffset} (inclusive) to
-     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling forbids the
-     * finding.
+     * {@code toOffset} (exclusive). A record that is already reported missing counts only if its ruling does not
+     * permit the finding.
      */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
         List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0)));
@@ -346,7 +370,7 @@ public final class PartitionCheck {
             }
             RuledRecord known = strictest.get(0);
             Ruling ruling = rule.apply(row);
-            if (ruling.isForbidden() || !reportedRecords.missing(row)) {
+            if (!ruling.isPermitted() || !reportedRecords.missing(row)) {
                 boolean stricter = known.count == 0 || ruling.isStricterThan(known.ruling);
                 strictest.set(
                         0,
@@ -380,7 +404,7 @@ public final class PartitionCheck {
                         offset,
                         positionEvent,
                         detectedEvent,
-                        event -> !rules.cleanup().retention(offset, event).isForbidden());
+                        event -> rules.cleanup().retention(offset, event));
     }
 
     /**
@@ -389,11 +413,9 @@ public final class PartitionCheck {
      * @param lostPosition the ruling on the reader's loss of its previous position
      */
     Ruling rewind(Ruling lostPosition, Rewind step) {
-        return lostPosition.isForbidden()
-                        || positions().isPossible(step)
-                        || mayBeLogStart(step.offset(), Absence.by(step.detectedEvent()))
+        return lostPosition.and(() -> positions().isPossible(step)
                 ? lostPosition
-                : Ruling.FORBIDDEN;
+                : toLogStart(lostPosition, step.offset(), Absence.by(step.detectedEvent())));
     }
 
     /**
@@ -414,11 +436,15 @@ public final class PartitionCheck {
         return row == Records.NONE || seenEvent(row) >= afterEvent;
     }
 
-    /** Returns whether every record below an offset may have been deleted when a reader missed it. */
-    boolean mayBeLogStart(long offset, Absence absence) {
-        IntPredicate retained = row -> isConsistent(row)
-                && skip(row, () -> Ruling.FORBIDDEN, offset, absence).isForbidden();
-        return records().firstBetween(0, offset, retained) == Records.NONE;
+    /** Rules on a reset that took a reader to an offset as the start of the log. All records below it must be gone. */
+    Ruling toLogStart(Ruling reset, long offset, Absence absence) {
+        return reset.and(
+                () -> retainedBelow(offset, absence).map(RuledRecord::ruling).orElse(reset));
+    }
+
+    /** Returns the {@link #firstUnexcused} record below an offset at which a reader started. */
+    Optional<RuledRecord> retainedBelow(long offset, Absence absence) {
+        return firstUnexcused(0, offset, this::isConsistent, row -> skip(row, () -> Ruling.FORBIDDEN, offset, absence));
     }
 
     /**
@@ -429,15 +455,14 @@ public final class PartitionCheck {
     private Ruling skipInAnotherLog(int row, long toOffset, Absence absence) {
         long detectedEvent = absence.toEvent();
         Ruling removal = losses().ofVisibleRecord(row, detectedEvent).or(() -> losses().ofRecordAt(toOffset));
-        if (removal.isForbidden() || evidence.mayHaveInvisibleOffsets()) {
+        if (evidence.mayHaveInvisibleOffsets()) {
             return removal;
         }
-        Ruling cleanup = rules.cleanup()
+        return removal.and(() -> rules.cleanup()
                 .compactionOfAnother(row, detectedEvent)
                 .or(() -> absence.hole()
                         ? Ruling.FORBIDDEN
-                        : rules.cleanup().retention(records().offset(row), detectedEvent));
-        return cleanup.isStricterThan(removal) ? cleanup : removal;
+                        : rules.cleanup().retention(records().offset(row), detectedEvent)));
     }
 
     /**

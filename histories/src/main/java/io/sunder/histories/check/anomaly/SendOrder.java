@@ -152,10 +152,12 @@ public final class SendOrder {
         return IntStream.range(0, records.size())
                 .filter(other -> partition.ordered(other)
                         && records.offset(other) > records.offset(row)
-                        && partition.seenEvent(other) < records.invoked(row)
-                        && realTimeOrder(other, row).isForbidden())
-                .findFirst()
-                .orElse(earliest);
+                        && partition.seenEvent(other) < records.invoked(row))
+                .reduce(
+                        earliest,
+                        (strongest, other) -> realTimeOrder(other, row).isStricterThan(realTimeOrder(strongest, row))
+                                ? other
+                                : strongest);
     }
 
     private Ruling realTimeOrder(int before, int row) {
@@ -213,7 +215,7 @@ public final class SendOrder {
 
     private void misplaced(int row, Anomaly anomaly) {
         AnomalyClass anomalyClass = anomaly.ruling().anomalyClass();
-        boolean repeated = partition.newlyReported().misplaced(row) && anomalyClass != AnomalyClass.VIOLATION;
+        boolean repeated = partition.newlyReported().misplaced(row) && anomalyClass == AnomalyClass.ALLOWED;
         partition.newlyReported().addMisplaced(row);
         partition.newlyReported().add(row, anomalyClass);
         if (!repeated) {

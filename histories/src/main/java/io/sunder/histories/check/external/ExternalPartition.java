@@ -123,7 +123,7 @@ final class ExternalPartition {
         if (!survived(batch)) {
             Ruling ruling = rules.losses().ofRecord(row, readEvent);
             // The client may have retried before it read the acknowledgement, and then it has lost nothing.
-            return !ruling.isForbidden() && copies.containsKey(batch.identity())
+            return ruling.isPermitted() && copies.containsKey(batch.identity())
                     ? Optional.empty()
                     : Optional.of(new BatchRange(history, batch, BatchRange.Difference.MISSING, ruling, -1));
         }

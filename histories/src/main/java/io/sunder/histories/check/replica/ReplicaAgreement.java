@@ -5,7 +5,9 @@ import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
+import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.rule.Ruling.Answer;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.PartitionTimeline;
@@ -15,6 +17,7 @@ import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.event.LogBatch;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +36,8 @@ import java.util.Set;
 public final class ReplicaAgreement {
     private final PartitionCheck partition;
     private final boolean compacts;
-    private boolean hasViolation;
+    /** The strictest answer to a difference between replicas. */
+    private Answer strictest = Answer.PERMITTED;
 
     private final Report report;
 
@@ -58,7 +62,7 @@ public final class ReplicaAgreement {
             CommittedContent.firstDifference(partition, healedLogs).ifPresent(one -> agreement.report(one, healedLogs));
         }
         partition.index().replicas().logs().stream()
-                .filter(log -> !agreement.hasViolation)
+                .filter(log -> agreement.strictest != Answer.FORBIDDEN)
                 .forEach(agreement::compareWithClients);
     }
 
@@ -89,15 +93,30 @@ public final class ReplicaAgreement {
         }
         groups.add(new ArrayList<>(List.of(log)));
         if (!differences.isEmpty() && truncated(differences.get(0))) {
-            hasViolation = true;
+            strictest = Answer.FORBIDDEN;
         } else if (!differences.isEmpty()) {
             report(differences.get(0));
         }
     }
 
-    /** The first difference between two logs; {@code value} is from the first log that has one at the offset. */
+    /**
+     * The first difference between two logs.
+     *
+     * @param value from the first log that has one at the offset
+     * @param compaction the ruling on compaction as its explanation
+     */
     private record Difference(
-            AnomalyKind kind, ObservedLog a, ObservedLog b, long offset, OptionalLong value, String text) {}
+            AnomalyKind kind,
+            ObservedLog a,
+            ObservedLog b,
+            long offset,
+            OptionalLong value,
+            String text,
+            Ruling compaction) {
+        Difference(AnomalyKind kind, ObservedLog a, ObservedLog b, long offset, OptionalLong value, String text) {
+            this(kind, a, b, offset, value, text, Ruling.FORBIDDEN);
+        }
+    }
 
     /** Missing records move the start of their epoch, so a fork above a divergence is only its consequence. */
     private Optional<Difference> firstDifference(ObservedLog a, ObservedLog b) {
@@ -153,35 +172,43 @@ public final class ReplicaAgreement {
         long to = Math.min(a.highWatermark(), b.highWatermark());
         int i = a.atOrBeyond(from);
         int j = b.atOrBeyond(from);
+        Optional<Difference> undecided = Optional.empty();
         while (true) {
             long atA = i < a.size() ? a.offset(i) : Long.MAX_VALUE;
             long atB = j < b.size() ? b.offset(j) : Long.MAX_VALUE;
             long at = Math.min(atA, atB);
             if (at >= to) {
-                return Optional.empty();
+                return undecided;
             }
-            boolean differs =
-                    atA == atB ? a.value(i) != b.value(j) : !compacts || survivesCompaction(at, atA == at ? b : a);
-            if (differs) {
-                return Optional.of(difference(a, atA == at ? i : Records.NONE, b, atB == at ? j : Records.NONE, at));
+            if (atA != atB || a.value(i) != b.value(j)) {
+                Ruling compaction = atA != atB && compacts ? compaction(at, atA == at ? b : a) : Ruling.FORBIDDEN;
+                if (compaction.isForbidden()) {
+                    return Optional.of(difference(a, b, at, compaction));
+                } else if (!compaction.isPermitted() && undecided.isEmpty()) {
+                    undecided = Optional.of(difference(a, b, at, compaction));
+                }
             }
             i += atA == at ? 1 : 0;
             j += atB == at ? 1 : 0;
         }
     }
 
-    /** Returns whether compaction cannot have removed the record at an offset from a log. */
-    private boolean survivesCompaction(long offset, ObservedLog log) {
+    /** Rules on the compaction of the record at an offset in a log. */
+    private Ruling compaction(long offset, ObservedLog log) {
         int row = partition.records().at(offset);
-        return row != Records.NONE && !partition.mayBeCompacted(row, log.replica(), log.invoked(), log.event());
+        return row == Records.NONE
+                ? Cleanup.OF_UNKNOWN_RECORD
+                : partition.compaction(row, log.replica(), log.invoked(), log.event());
     }
 
-    private Difference difference(ObservedLog a, int i, ObservedLog b, int j, long offset) {
+    private Difference difference(ObservedLog a, ObservedLog b, long offset, Ruling compaction) {
+        int i = position(a, offset);
+        int j = position(b, offset);
         String text = "offset " + offset + " of " + partition.name() + " holds " + describeContent(a, i) + " and "
                 + describeContent(b, j) + ", below both high watermarks (" + a.highWatermark() + " and "
                 + b.highWatermark() + ")";
         long value = i == Records.NONE ? b.value(j) : a.value(i);
-        return new Difference(AnomalyKind.REPLICA_DIVERGENCE, a, b, offset, OptionalLong.of(value), text);
+        return new Difference(AnomalyKind.REPLICA_DIVERGENCE, a, b, offset, OptionalLong.of(value), text, compaction);
     }
 
     private String describeContent(ObservedLog log, int position) {
@@ -240,8 +267,10 @@ public final class ReplicaAgreement {
 
     private void report(Difference one) {
         long detectedEvent = Math.max(one.a.event(), one.b.event());
-        Ruling ruling = outdated(one.a, one.offset, detectedEvent).or(() -> outdated(one.b, one.offset, detectedEvent));
-        hasViolation |= ruling.isForbidden();
+        Ruling ruling = outdated(one.a, one.offset, detectedEvent)
+                .or(() -> outdated(one.b, one.offset, detectedEvent))
+                .or(one::compaction);
+        remember(ruling);
         report.add(partition
                 .anomaly(one.kind, ruling, one.offset, Records.NONE, () -> one.text, one.a.event(), one.b.event())
                 .withValue(one.value.stream().mapToObj(partition::valueWithId).findFirst()));
@@ -256,7 +285,7 @@ public final class ReplicaAgreement {
                         .rowsAt(one.offset())
                         .intStream()
                         .mapToObj(row -> partition.losses().ofRecord(row, detectedEvent))));
-        hasViolation |= ruling.isForbidden();
+        remember(ruling);
         report.add(partition.anomaly(
                 AnomalyKind.REPLICA_DIVERGENCE,
                 ruling,
@@ -267,26 +296,32 @@ public final class ReplicaAgreement {
                 one.witnessEvent()));
     }
 
+    private void remember(Ruling ruling) {
+        strictest = Collections.max(List.of(strictest, ruling.answer()));
+    }
+
     private Ruling outdated(ObservedLog log, long offset, long detectedEvent) {
         return partition.replicaLosses().ofOutdatedReplica(log.replica(), offset, log.invoked(), detectedEvent);
     }
 
     /**
-     * Reports the first committed record of the clients that a replica lacks below its high watermark, if that is
-     * forbidden.
+     * Reports the first committed record of the clients that a replica lacks below its high watermark, unless that
+     * is permitted, or a difference between the replicas stands for it.
      */
     private void compareWithClients(ObservedLog log) {
         boolean truncated = partition.index().replicas().lostRecords().stream()
                 .anyMatch(lost -> lost.replica() == log.replica()
                         && ReplicaRegressions.ruling(partition, lost).isForbidden());
-        int row = truncated
-                ? Records.NONE
-                : partition
-                        .records()
-                        .firstBetween(log.start(), log.highWatermark(), candidate -> contradicts(log, candidate));
-        if (row == Records.NONE) {
-            return;
+        if (!truncated) {
+            partition
+                    .firstUnexcused(
+                            log.start(), log.highWatermark(), row -> contradicts(log, row), row -> rule(log, row))
+                    .filter(lacked -> lacked.ruling().answer().compareTo(strictest) > 0)
+                    .ifPresent(lacked -> report(log, lacked.row(), lacked.ruling()));
         }
+    }
+
+    private void report(ObservedLog log, int row, Ruling ruling) {
         long offset = partition.records().offset(row);
         long committedEvent = partition.evidence().committedEvent(row);
         String text =
@@ -294,13 +329,7 @@ public final class ReplicaAgreement {
                         + ", below its high watermark " + log.highWatermark() + ", but clients saw value "
                         + partition.value(row) + " committed there (" + partition.at(committedEvent) + ")";
         report.add(partition.anomaly(
-                AnomalyKind.REPLICA_DIVERGENCE,
-                Ruling.FORBIDDEN,
-                offset,
-                row,
-                () -> text,
-                committedEvent,
-                log.event()));
+                AnomalyKind.REPLICA_DIVERGENCE, ruling, offset, row, () -> text, committedEvent, log.event()));
     }
 
     private boolean contradicts(ObservedLog log, int row) {
@@ -310,17 +339,20 @@ public final class ReplicaAgreement {
         if (position != Records.NONE && log.value(position) == records.value(row)) {
             return false;
         }
-        long committedEvent = partition.evidence().committedEvent(row);
-        boolean removed = position == Records.NONE
-                && (partition.mayBeCompacted(row, log.replica(), log.invoked(), log.event()) || mayHaveHoles(log));
-        long detectedEvent = Math.max(committedEvent, log.event());
-        return committedEvent != EventIndex.NEVER
-                && !removed
+        return partition.evidence().committedEvent(row) != EventIndex.NEVER
+                && !(position == Records.NONE && mayHaveHoles(log))
                 && records.rowsAt(offset).intStream().noneMatch(partition::hasViolation)
-                && !partition.reportedRecords().lost(row)
-                && outdated(log, offset, detectedEvent)
-                        .or(() -> partition.losses().ofRecord(row, detectedEvent))
-                        .isForbidden();
+                && !partition.reportedRecords().lost(row);
+    }
+
+    private Ruling rule(ObservedLog log, int row) {
+        long offset = partition.records().offset(row);
+        long detectedEvent = Math.max(partition.evidence().committedEvent(row), log.event());
+        return (position(log, offset) == Records.NONE
+                        ? partition.compaction(row, log.replica(), log.invoked(), log.event())
+                        : Ruling.FORBIDDEN)
+                .or(() -> outdated(log, offset, detectedEvent))
+                .or(() -> partition.losses().ofRecord(row, detectedEvent));
     }
 
     /** A replica that has rejoined the ISR has replicated what it lost, but it may not have noticed a corruption. */

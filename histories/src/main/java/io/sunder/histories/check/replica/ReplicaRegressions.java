@@ -9,8 +9,8 @@ import io.sunder.histories.check.index.ReplicaIndex.HighWatermarkDrop;
 import io.sunder.histories.check.index.ReplicaIndex.LostRecords;
 import io.sunder.histories.check.index.ReplicaIndex.ObservedLog;
 import io.sunder.histories.check.index.ReplicaOffsets;
+import io.sunder.histories.check.rule.Cleanup;
 import io.sunder.histories.check.rule.Excuse.InjectedFault;
-import io.sunder.histories.check.rule.Excuse.Setting;
 import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.ReplicaLosses;
@@ -20,6 +20,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.CleanupPolicy;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -99,52 +100,59 @@ public final class ReplicaRegressions {
                     .filter(i -> reads.get(i).isEmptiedAfter(i == 0 ? Optional.empty() : Optional.of(reads.get(i - 1))))
                     .mapToObj(reads::get)
                     .flatMap(read -> emptiedTooEarly(partition, log.replica(), read).stream())
-                    .findFirst()
+                    .max(Comparator.comparing(anomaly -> anomaly.ruling().anomalyClass()))
                     .ifPresent(report::add);
         }
     }
 
     /** Each replica deletes by itself, so it must have been entitled to the last record below its log start offset. */
     private static Optional<Anomaly> emptiedTooEarly(PartitionCheck partition, int replica, ReplicaOffsets read) {
-        return partition
-                .records()
-                .rowsBelow(read.start())
+        Records records = partition.records();
+        return records.rowsBelow(read.start())
                 .intStream()
-                .filter(row -> partition.mustRetain(row, replica, read))
-                .mapToObj(row -> partition.anomaly(
+                .mapToObj(records::offset)
+                .findFirst()
+                .flatMap(last -> partition.deletedTooEarly(last, read.start(), replica, read))
+                .map(lacked -> partition.anomaly(
                         AnomalyKind.COMMITTED_TRUNCATION,
-                        Ruling.FORBIDDEN,
-                        partition.records().offset(row),
-                        row,
+                        lacked.ruling(),
+                        records.offset(lacked.row()),
+                        lacked.row(),
                         () -> "replica " + replica + " of " + partition.name()
-                                + " had deleted its whole log, up to offset "
-                                + read.start() + " (" + partition.at(read.event())
-                                + "), although nothing entitled it to remove value " + partition.value(row),
-                        partition.evidence().committedEvent(row),
-                        read.event()))
-                .findFirst();
+                                + " had deleted its whole log, up to offset " + read.start() + " ("
+                                + partition.at(read.event()) + "), although nothing entitled it to remove value "
+                                + partition.value(lacked.row()),
+                        partition.evidence().committedEvent(lacked.row()),
+                        read.event()));
     }
 
     /**
-     * Returns the position of the first missing record that compaction cannot have removed, or their count if there is
-     * none.
+     * Returns the position of the first missing record that compaction cannot have removed, or else of the first for which
+     * that is undecided, or their count if there is none.
      */
     private static int firstUncompacted(PartitionCheck partition, LostRecords truncation) {
-        int first = 0;
-        while (partition.contract().cleanupPolicy() == CleanupPolicy.COMPACT
-                && first < truncation.count()
-                && first != truncation.firstReplaced()) {
-            int row = partition.records().at(truncation.offsets().getLong(first));
-            boolean known = row != Records.NONE
-                    && partition.records().value(row) == truncation.values().getLong(first);
-            if (known
-                    && !partition.mayBeCompacted(
-                            row, truncation.replica(), truncation.observedAt(), truncation.event())) {
-                break;
+        int undecided = truncation.offsets().size();
+        for (int position = 0; position < truncation.count(); position++) {
+            switch (compaction(partition, truncation, position).answer()) {
+                case FORBIDDEN -> {
+                    return position;
+                }
+                case UNDECIDED -> undecided = Math.min(undecided, position);
+                case PERMITTED -> {}
             }
-            first++;
         }
-        return first;
+        return undecided;
+    }
+
+    private static Ruling compaction(PartitionCheck partition, LostRecords lost, int position) {
+        if (partition.contract().cleanupPolicy() != CleanupPolicy.COMPACT || position == lost.firstReplaced()) {
+            return Ruling.FORBIDDEN;
+        }
+        int row = partition.records().at(lost.offsets().getLong(position));
+        return row != Records.NONE
+                        && partition.records().value(row) == lost.values().getLong(position)
+                ? partition.compaction(row, lost.replica(), lost.observedAt(), lost.event())
+                : Cleanup.OF_UNKNOWN_RECORD;
     }
 
     /**
@@ -153,9 +161,7 @@ public final class ReplicaRegressions {
     static Ruling ruling(PartitionCheck partition, LostRecords lost) {
         int first = firstUncompacted(partition, lost);
         if (first == lost.count()) {
-            return Ruling.permitted(
-                            new Setting("cleanup-policy", "compact", "the log cleaner may have removed the records"))
-                    .asNormal();
+            return compaction(partition, lost, 0);
         }
         long offset = lost.offsets().getLong(first);
         OptionalInt row = partition
@@ -168,17 +174,20 @@ public final class ReplicaRegressions {
         Ruling truncated = row.isPresent()
                 ? partition.replicaLosses().ofReplicaRecord(row.getAsInt(), lost.observedAt(), lost.event())
                 : partition.losses().ofOffset(offset, lost.observedAt(), lost.event());
-        return truncated.or(() -> partition
-                .evidence()
-                .nodes()
-                .diskFault(lost.replica(), lost.observedAt(), lost.event())
-                .filter(fault -> !lost.replaced())
-                .map(fault -> Ruling.permitted(new InjectedFault(
-                                fault,
-                                "fault " + fault.id()
-                                        + " destroyed it on this replica's disk, and the other replicas have it"))
-                        .asNormal())
-                .orElse(Ruling.FORBIDDEN));
+        return truncated
+                .or(() -> compaction(partition, lost, first))
+                .or(() -> partition
+                        .evidence()
+                        .nodes()
+                        .diskFault(lost.replica(), lost.observedAt(), lost.event())
+                        .filter(fault -> !lost.replaced())
+                        .map(fault -> Ruling.permitted(
+                                        new InjectedFault(
+                                                fault,
+                                                "fault " + fault.id()
+                                                        + " destroyed it on this replica's disk, and the other replicas have it"))
+                                .asNormal())
+                        .orElse(Ruling.FORBIDDEN));
     }
 
     private static Anomaly truncated(Ruling ruling, PartitionCheck partition, LostRecords truncation, int first) {

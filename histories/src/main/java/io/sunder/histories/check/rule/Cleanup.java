@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
  */
 public final class Cleanup {
+    /** The ruling on a record that a compacted log lacks, and that no client saw, so that its key is unknown. */
+    public static final Ruling OF_UNKNOWN_RECORD = Compaction.SUPERSEDED.asNormal();
+
     private final PartitionEvidence partition;
     private final Records records;
     private final Truncations truncations;

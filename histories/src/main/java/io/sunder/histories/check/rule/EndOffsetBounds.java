@@ -59,27 +59,42 @@ public final class EndOffsetBounds {
                 .map(Commitment::event)
                 .orElse(response.event());
         Ruling held = mayHoldBack(endOffset, sentByEvent, response.requestEvent(), response.event());
-        Level level = held.isPermitted() ? Level.VISIBLE : Level.REPLICATED;
-        Optional<Commitment> first = before(response, Scope.all(level));
-        if (first.isEmpty()) {
-            return Optional.of(new Shortfall(replicated.get(), held.asNormal()));
-        }
+        return Optional.of(
+                switch (held.answer()) {
+                    case PERMITTED -> belowVisible(response, replicated.get(), held);
+                    case FORBIDDEN -> below(response, replicated.get(), Level.REPLICATED);
+                    case UNDECIDED -> {
+                        Shortfall plain = below(response, replicated.get(), Level.REPLICATED);
+                        yield new Shortfall(
+                                plain.commitment(),
+                                plain.ruling()
+                                        .or(() -> held.and(belowVisible(response, replicated.get(), held)::ruling)));
+                    }
+                });
+    }
+
+    /** Rules on an end offset that a transaction may have held back. It must still reach what was visible. */
+    private Shortfall belowVisible(EndOffsets.Response response, Commitment replicated, Ruling held) {
+        return before(response, Scope.all(Level.VISIBLE))
+                .map(first -> below(response, first, Level.VISIBLE))
+                .orElseGet(() -> new Shortfall(replicated, held.asNormal()));
+    }
+
+    /** Rules on an end offset below the first commitment of a level. */
+    private Shortfall below(EndOffsets.Response response, Commitment first, Level level) {
+        boolean held = level == Level.VISIBLE;
         // The last stable offset also falls if a truncation further on removes a marker.
-        long removedOffset = held.isPermitted() ? Event.UNKNOWN_OFFSET : endOffset;
-        Ruling revoked = losses.ofOffset(
-                removedOffset,
-                held.isPermitted() ? response.requestEvent() : first.get().event(),
-                response.event());
-        Optional<Commitment> binding =
-                revoked.isForbidden() ? first : before(response, losses.scope(level, removedOffset, response.event()));
-        return Optional.of(binding.map(commitment -> new Shortfall(
+        long removedOffset = held ? Event.UNKNOWN_OFFSET : response.endOffset();
+        Ruling revoked =
+                losses.ofOffset(removedOffset, held ? response.requestEvent() : first.event(), response.event());
+        Optional<Commitment> binding = revoked.isForbidden()
+                ? Optional.of(first)
+                : before(response, losses.scope(level, removedOffset, response.event()));
+        return binding.map(commitment -> new Shortfall(
                         commitment,
                         ofDeposedLeader(commitment.event(), response)
-                                .or(() ->
-                                        held.isPermitted() ? ofLowerLogStart(commitment, response) : Ruling.FORBIDDEN)))
-                .orElseGet(() -> new Shortfall(
-                        first.get(),
-                        revoked.or(() -> ofDeposedLeader(first.get().event(), response)))));
+                                .or(() -> held ? ofLowerLogStart(commitment, response) : Ruling.FORBIDDEN)))
+                .orElseGet(() -> new Shortfall(first, revoked.or(() -> ofDeposedLeader(first.event(), response))));
     }
 
     private Ruling ofDeposedLeader(long committedEvent, EndOffsets.Response response) {
@@ -99,15 +114,15 @@ public final class EndOffsetBounds {
     public Ruling regression(EndOffsets.Regression regression) {
         EndOffsets.Response previous = regression.previous();
         EndOffsets.Response response = regression.response();
-        boolean held = mayHoldBack(response.endOffset(), previous.event(), response.requestEvent(), response.event())
-                .isPermitted();
+        Ruling held = mayHoldBack(response.endOffset(), previous.event(), response.requestEvent(), response.event());
         boolean unfenced =
                 response.leaderEpoch() != EndOffsets.UNKNOWN_EPOCH && response.leaderEpoch() < previous.leaderEpoch();
-        return losses.ofEndOffset(held ? Event.UNKNOWN_OFFSET : response.endOffset(), previous, response.event())
+        return losses.ofEndOffset(response.endOffset(), previous, response.event())
+                .or(() -> losses.ofEndOffset(Event.UNKNOWN_OFFSET, previous, response.event())
+                        .and(() -> held))
                 .or(() -> unfenced ? ofDeposedLeader(previous.event(), response) : Ruling.FORBIDDEN)
-                .or(() -> held
-                        ? ofLowerLogStart(new Commitment(previous.endOffset(), previous.event()), response)
-                        : Ruling.FORBIDDEN);
+                .or(() -> ofLowerLogStart(new Commitment(previous.endOffset(), previous.event()), response)
+                        .and(() -> held));
     }
 
     /**

@@ -160,15 +160,18 @@ public final class Losses {
     }
 
     /**
-     * Returns whether the log that answered a request may have had something else at a record's offset: a lossy
+     * Rules on the claim that the log that answered a request had something else at a record's offset: a lossy
      * election had removed the record, or discarded that log before the record was committed.
      */
-    public boolean mayBeOfAnotherLog(int row, long requestEvent, long responseEvent) {
-        return truncations.lossy().stream()
-                .anyMatch(truncation -> mayRemove(truncation, row, responseEvent)
-                        ? !truncation.removalOf(partition.committedEvent(row)).isForbidden()
-                        : truncation.covers(offset(row), EventIndex.NONE, partition.committedEvent(row))
-                                && requestEvent < truncation.servedUntilEvent());
+    public Ruling ofAnotherLog(int row, long requestEvent, long responseEvent) {
+        long committedEvent = partition.committedEvent(row);
+        return Ruling.anyOf(truncations.lossy().stream()
+                .map(truncation -> mayRemove(truncation, row, responseEvent)
+                        ? truncation.removalOf(committedEvent)
+                        : truncation
+                                .committed()
+                                .unless(() -> !truncation.covers(offset(row), EventIndex.NONE, committedEvent)
+                                        || requestEvent >= truncation.servedUntilEvent())));
     }
 
     /** Rules on the removal of a record that may have been committed only after a later election restored it. */
@@ -209,15 +212,12 @@ public final class Losses {
      * partition.
      */
     public Ruling ofAbortMarker(int row, long readEvent) {
-        Ruling loss = ofMarker(row, readEvent);
-        return loss.isForbidden()
-                        || !partition.history().expectations().complete()
-                        || IntStream.range(row + 1, records.size())
-                                .anyMatch(later -> records.inTransaction(later)
+        return ofMarker(row, readEvent)
+                .unless(() -> partition.history().expectations().complete()
+                        && IntStream.range(row + 1, records.size())
+                                .noneMatch(later -> records.inTransaction(later)
                                         && !records.failed(later)
-                                        && records.invoked(later) < readEvent)
-                ? loss
-                : Ruling.FORBIDDEN;
+                                        && records.invoked(later) < readEvent));
     }
 
     /** Rules on the loss of the coordinator's state of a transaction, which then never gets its markers. */

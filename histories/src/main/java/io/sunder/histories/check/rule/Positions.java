@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntPredicate;
-import java.util.function.LongPredicate;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -124,14 +124,15 @@ public final class Positions {
     /**
      * Rules on the removal of an offset from a log that a consumer can have queried after it had reached its position.
      *
-     * @param deletedBy whether that log can have deleted the offset by an event
+     * @param deletedBy rules on the deletion of the offset from that log by an event
      */
-    public Ruling ofDeletedOffset(long offset, long positionEvent, long detectedEvent, LongPredicate deletedBy) {
+    public Ruling ofDeletedOffset(long offset, long positionEvent, long detectedEvent, LongFunction<Ruling> deletedBy) {
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(offset, EventIndex.NONE, detectedEvent))
                 .filter(truncation -> positionEvent < truncation.servedUntilEvent())
-                .filter(truncation -> deletedBy.test(Math.min(detectedEvent, truncation.servedUntilEvent())))
-                .map(Truncation::committed));
+                .map(truncation -> truncation
+                        .committed()
+                        .and(() -> deletedBy.apply(Math.min(detectedEvent, truncation.servedUntilEvent())))));
     }
 
     /**
@@ -142,16 +143,16 @@ public final class Positions {
     public Ruling ofSkippedRecord(int row, int gap, Cleanup cleanup) {
         Gaps gaps = partition.index().gaps();
         Ruling removal = losses.ofVisibleRecord(row, gaps.completed(gap));
-        boolean hole = !removal.isForbidden()
-                && partition.acks(row) != Acks.NONE
-                && !partition.mayHaveInvisibleOffsets()
-                && (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
-                        || ofPolledPosition(
-                                        gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap))
-                                .isForbidden())
-                && (partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
-                        || cleanup.compactionOfAnother(row, gaps.completed(gap)).isForbidden());
-        return hole ? Ruling.FORBIDDEN : removal;
+        if (partition.acks(row) == Acks.NONE || partition.mayHaveInvisibleOffsets()) {
+            return removal;
+        }
+        return removal.and(() -> (gaps.kind(gap) == Gaps.Kind.WITHIN_POLL
+                        ? Ruling.FORBIDDEN
+                        : ofPolledPosition(
+                                gaps.process(gap), gaps.from(gap) + 1, gaps.before(gap), gaps.completed(gap)))
+                .or(() -> partition.contract().cleanupPolicy() == CleanupPolicy.DELETE
+                        ? Ruling.FORBIDDEN
+                        : cleanup.compactionOfAnother(row, gaps.completed(gap))));
     }
 
     /**

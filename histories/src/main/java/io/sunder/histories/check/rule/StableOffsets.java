@@ -10,6 +10,7 @@ import it.unimi.dsi.fastutil.ints.Int2LongOpenHashMap;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntList;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -80,15 +81,25 @@ final class StableOffsets {
 
     /** Rules on whether a transaction may have started at an offset, with a record that was sent by the given event. */
     Ruling mayHoldBack(long endOffset, long sentByEvent, long requestEvent, long responseEvent) {
-        IntPredicate inLog = row -> !losses.mayBeOfAnotherLog(row, requestEvent, responseEvent);
+        IntFunction<Ruling> elsewhere = row -> losses.ofAnotherLog(row, requestEvent, responseEvent);
         return startsAt(endOffset, sentByEvent)
-                .or(() -> startsUnseenAt(endOffset, sentByEvent, inLog))
+                .or(() -> startsUnseenAt(
+                        endOffset, sentByEvent, row -> !elsewhere.apply(row).isPermitted()))
+                .or(
+                        () -> startsUnseenAt(
+                                        endOffset,
+                                        sentByEvent,
+                                        row -> elsewhere.apply(row).isForbidden())
+                                .and(
+                                        () -> Ruling.undecided(
+                                                "a transaction may have held back the end offset, if an election that the history does not show replaced the log")))
                 .or(() -> startsInDeletedPrefix(endOffset, sentByEvent, responseEvent));
     }
 
     /** The last stable offset is the log start offset while a transaction that started below it is open. */
     private Ruling startsInDeletedPrefix(long endOffset, long sentByEvent, long responseEvent) {
-        if (endOffset == 0 || !cleanup.retention(endOffset - 1, responseEvent).isPermitted()) {
+        Ruling deletion = endOffset == 0 ? Ruling.FORBIDDEN : cleanup.retention(endOffset - 1, responseEvent);
+        if (deletion.isForbidden()) {
             return Ruling.FORBIDDEN;
         }
         return IntStream.range(0, records.size())
@@ -97,7 +108,8 @@ final class StableOffsets {
                         && records.invoked(row) <= sentByEvent)
                 .mapToObj(this::clause)
                 .findFirst()
-                .orElse(Ruling.FORBIDDEN);
+                .orElse(Ruling.FORBIDDEN)
+                .and(() -> deletion);
     }
 
     private Ruling startsAt(long endOffset, long sentByEvent) {
