@@ -74,12 +74,6 @@ public final class ContractJson {
                 .orElse(field);
     }
 
-    /** Returns a text such as {@code idempotence=false} with Kafka's name of the setting, and any other unchanged. */
-    public static String withKafkaName(String setting) {
-        String name = setting.split("=", 2)[0];
-        return kafkaName(name) + setting.substring(name.length());
-    }
-
     /**
      * Returns the JSON form: {@code {"acks":"all","idempotence":true,"isolation":"read_committed",
      * "unclean-leader-election":false,"min-insync-replicas":2,"replication-factor":3,"cleanup-policy":"delete",

@@ -86,6 +86,7 @@ public record Findings(
      * @param explanation a one-sentence description of the anomaly
      * @param clause the contract clause that allows the anomaly, or the reason why it is only a note; empty for a
      *     violation, unless only the requirements forbid it
+     * @param grounds the setting or the fault that allows the anomaly, in a few words such as {@code acks=1}
      * @param context a description of each fault and election that occurred near the anomaly
      * @param step the messages of the protocol trace that prove a broken invariant; empty for other anomalies
      */
@@ -96,23 +97,12 @@ public record Findings(
             List<Long> events,
             String explanation,
             Optional<String> clause,
+            Optional<String> grounds,
             List<String> context,
             Optional<FaultyStep> step) {
         public AnomalyExample {
             events = List.copyOf(events);
             context = List.copyOf(context);
-        }
-
-        /** Creates an example that the history proves without the protocol trace. */
-        public AnomalyExample(
-                String partition,
-                OptionalLong offset,
-                Optional<RecordValue> value,
-                List<Long> events,
-                String explanation,
-                Optional<String> clause,
-                List<String> context) {
-            this(partition, offset, value, events, explanation, clause, context, Optional.empty());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.sunder.histories.verdict;
 
-import io.sunder.histories.history.ContractJson;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent.OffsetRange;
@@ -187,12 +186,11 @@ public final class GuaranteeText {
         return String.format(Locale.ROOT, "%,d of ", count) + counted(records.acknowledged(), "acknowledged record");
     }
 
-    /** A clause begins with the setting or the fault that permits its finding, and continues after a colon. */
+    /** Returns the settings and faults that permit some findings. */
     static List<String> permissions(List<Findings> allowed) {
         return allowed.stream()
                 .flatMap(found -> found.examples().stream())
-                .flatMap(example -> example.clause().stream())
-                .map(clause -> ContractJson.withKafkaName(clause.split(": ", 2)[0]))
+                .flatMap(example -> example.grounds().stream())
                 .distinct()
                 .toList();
     }

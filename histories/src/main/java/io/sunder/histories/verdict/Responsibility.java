@@ -47,7 +47,7 @@ final class Responsibility {
     private static String brokenPromise(Verdict verdict) {
         String assumed = verdict.requirements().assumed().entrySet().stream()
                 .filter(setting -> mayForbidMore(verdict.requirements().assumingOnly(setting.getKey()), verdict))
-                .map(setting -> ContractJson.withKafkaName(setting.toString()))
+                .map(setting -> ContractJson.kafkaName(setting.getKey()) + "=" + setting.getValue())
                 .collect(Collectors.joining(", "));
         if (!assumed.isEmpty()) {
             return "The assumed settings forbid this: " + assumed + "; the real ones may allow it";

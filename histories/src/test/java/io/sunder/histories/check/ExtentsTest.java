@@ -24,6 +24,8 @@ class ExtentsTest {
 
     private final List<String> events = new ArrayList<>();
     private long values = 100;
+    private int index;
+    private String isr = "[1,2,3]";
 
     @Test
     void theCauseIsTheFirstElectionWhoseLeaderLackedTheOffset() throws IOException {
@@ -104,7 +106,10 @@ class ExtentsTest {
     @Test
     void aDeadLeaderAcceptedNoRecord() throws IOException {
         role(0, 1, "leader", 0, 0);
-        replica(1, 1, "'hw':null");
+        event(
+                1,
+                "'process':'nemesis','type':'info','f':'kill','value':{'id':'f1','phase':'begin','targets':['broker-1']}");
+        event(1, "'process':'nemesis','type':'info','f':'kill','value':{'id':'f1','phase':'witness','witness':'dead'}");
         role(3, 2, "leader", 1, 0);
         acknowledge(5, 0);
         role(7, 3, "leader", 2, 0);
@@ -129,6 +134,24 @@ class ExtentsTest {
                 lost().get(0).causes().stream()
                         .map(cause -> cause.timeNanos() / 1_000_000_000)
                         .toList());
+    }
+
+    @Test
+    void theCauseOfAnExcusedLossIsTheElectionThatExcusesIt() throws IOException {
+        events.add(
+                "{'format':'sunder-history/1','run':'r','seed':1,'target':'none','contract':{'unclean-leader-election':true,'min-insync-replicas':1}}"
+                        .replace('\'', '"'));
+        isr = "[1,2]";
+        role(0, 1, "leader", 0, 0);
+        acknowledge(1, 0);
+        // This election is clean, so it excuses nothing.
+        role(2, 2, "leader", 1, 0);
+        isr = "[3]";
+        role(4, 3, "leader", 2, 0);
+        read(25, "[9,900]");
+        assertEquals(
+                List.of(3),
+                lost().get(0).causes().stream().map(Extent.Cause::broker).toList());
     }
 
     @Test
@@ -200,6 +223,12 @@ class ExtentsTest {
     }
 
     private void role(int second, int broker, String role, int epoch, long end) {
+        if (role.equals("leader")) {
+            event(
+                    second,
+                    "'process':'observer','type':'info','f':'cluster','value':{'k-0':{'leader':" + broker + ",'epoch':"
+                            + epoch + ",'isr':" + isr + "}}");
+        }
         replica(second, broker, "'role':'" + role + "','epoch':" + epoch + ",'leo':" + end);
     }
 
@@ -211,8 +240,8 @@ class ExtentsTest {
     }
 
     private void event(int second, String fields) {
-        events.add(("{'index':" + events.size() + ",'time':" + second * 1_000_000_000L + "," + fields + "}")
-                .replace('\'', '"'));
+        events.add(
+                ("{'index':" + index++ + ",'time':" + second * 1_000_000_000L + "," + fields + "}").replace('\'', '"'));
     }
 
     private Path file() throws IOException {

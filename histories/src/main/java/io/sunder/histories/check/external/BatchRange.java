@@ -115,7 +115,14 @@ final class BatchRange {
                 last.acknowledgement().timeNanos(),
                 detected,
                 kind.isAcknowledgedLoss()
-                        ? AnomalyLocations.causesOfLoss(history, first.partition(), offsets, written, detected)
+                        ? AnomalyLocations.causesOfLoss(
+                                history,
+                                first.partition(),
+                                offsets,
+                                ruling,
+                                first.acknowledgement().eventsBefore() - 1,
+                                written,
+                                log.event())
                         : List.of());
         return Anomaly.of(
                         kind,

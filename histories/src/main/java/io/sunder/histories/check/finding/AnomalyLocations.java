@@ -2,6 +2,9 @@ package io.sunder.histories.check.finding;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse.Permission;
+import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
@@ -20,11 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -33,9 +34,9 @@ import java.util.stream.Stream;
  * The offsets and events of all findings of one kind and class in one partition, including those that are not kept as
  * examples. Groups the findings into extents by the election or truncation that made them final.
  *
- * <p>A loss becomes final with the first leader whose log ends at or before the offset, because all other replicas then
- * truncate to that log (KIP-101). That leader is elected after the record was written, unless a deposed leader accepted
- * the record.
+ * <p>The cause of an excused finding is the election that its excuse holds. That of any other is searched among the same
+ * elections: a loss becomes final with the first leader whose log ends at or before the offset, because all other
+ * replicas then truncate to that log (KIP-101).
  */
 public final class AnomalyLocations {
     private static final long NO_VALUE = Long.MAX_VALUE;
@@ -49,6 +50,7 @@ public final class AnomalyLocations {
     private final LongArrayList values = new LongArrayList();
     private final LongArrayList firstEvents = new LongArrayList();
     private final LongArrayList lastEvents = new LongArrayList();
+    private final List<Optional<Permission>> permissions = new ArrayList<>();
 
     AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, boolean onlyRequired, String partition) {
         this.kind = kind;
@@ -59,6 +61,7 @@ public final class AnomalyLocations {
 
     void add(Anomaly anomaly) {
         List<Long> events = anomaly.events();
+        permissions.add(anomaly.ruling().permission());
         offsets.add(anomaly.offsets().map(OffsetRange::first).orElse(-1L).longValue());
         lastOffsets.add(anomaly.offsets().map(OffsetRange::last).orElse(-1L).longValue());
         values.add(anomaly.value()
@@ -116,10 +119,21 @@ public final class AnomalyLocations {
      * none.
      */
     public static List<Cause> causesOfLoss(
-            HistoryIndex history, String partition, OffsetRange offsets, long writtenNanos, long detectedNanos) {
+            HistoryIndex history,
+            String partition,
+            OffsetRange offsets,
+            Ruling ruling,
+            long writtenEvent,
+            long writtenNanos,
+            long detectedEvent) {
         Causes causes = new Causes(
                 history.cluster().partition(partition), history.cluster().replicas());
-        return causes.decisive(offsets.first(), writtenNanos, detectedNanos)
+        return causes.decisive(
+                        ruling.permission(),
+                        offsets.first(),
+                        writtenEvent,
+                        writtenNanos,
+                        history.times().time(detectedEvent))
                 .map(cause -> causes.causesOf(cause, offsets.first(), offsets.last(), writtenNanos))
                 .orElse(List.of());
     }
@@ -133,10 +147,12 @@ public final class AnomalyLocations {
                 kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
         Map<Optional<Cause>, ExtentBuilder> builders = new LinkedHashMap<>();
         for (int i = 0; i < offsets.size(); i++) {
-            long writtenNanos = history.times().time(writtenEvent(i, records));
+            long writtenEvent = writtenEvent(i, records);
+            long writtenNanos = history.times().time(writtenEvent);
             long detectedNanos = history.times().time(lastEvents.getLong(i));
             builders.computeIfAbsent(
-                            causes.decisive(offsets.getLong(i), writtenNanos, detectedNanos),
+                            causes.decisive(
+                                    permissions.get(i), offsets.getLong(i), writtenEvent, writtenNanos, detectedNanos),
                             cause -> new ExtentBuilder())
                     .add(offsets.getLong(i), lastOffsets.getLong(i), writtenNanos, detectedNanos);
         }
@@ -205,7 +221,7 @@ public final class AnomalyLocations {
     private static final class Causes {
         private final List<ReplicaReport> roles;
         private final List<LogTruncation> cuts;
-        private final Map<Integer, NavigableMap<Long, ReplicaReport>> reports = new HashMap<>();
+        private final PartitionTimeline leaders;
 
         private final Map<ReplicaReport, Cause> elections = new LinkedHashMap<>();
 
@@ -214,16 +230,21 @@ public final class AnomalyLocations {
             this.roles = timeline.roles(partition);
             this.cuts = timeline.truncations(partition);
 
-            timeline.of(partition)
-                    .forEach(report -> reports.computeIfAbsent(report.broker(), broker -> new TreeMap<>())
-                            .put(report.time(), report));
+            this.leaders = leaders;
             timeline.elections(partition)
                     .forEach(start ->
                             elections.put(start, ReplicaTimeline.election(partition, leaders.leaderChanges(), start)));
         }
 
-        Optional<Cause> decisive(long offset, long writtenNanos, long detectedNanos) {
-            if (offset < 0) {
+        /** Returns the logged election or truncation that made a finding final. */
+        Optional<Cause> decisive(
+                Optional<Permission> permission,
+                long offset,
+                long writtenEvent,
+                long writtenNanos,
+                long detectedNanos) {
+            Optional<Election> excusing = permission.flatMap(Permission::decidedBy);
+            if (offset < 0 || (permission.isPresent() && excusing.isEmpty())) {
                 return Optional.empty();
             }
 
@@ -231,38 +252,30 @@ public final class AnomalyLocations {
                     .filter(cut -> cut.cause().timeNanos() >= writtenNanos && cut.removes(offset, offset))
                     .map(LogTruncation::cause)
                     .toList();
-            return elections.keySet().stream()
-                    .filter(start -> start.logEnd() <= offset && start.time() <= detectedNanos)
-                    .filter(start -> start.time() >= writtenNanos
-                            || (!truncations.isEmpty()
-                                    && servedBefore(start, truncations.get(0).broker(), writtenNanos)))
-                    .filter(start -> !wasUndone(start, offset, truncations, detectedNanos))
-                    .findFirst()
+            Stream<ReplicaReport> starts = excusing.isPresent()
+                    ? elections.keySet().stream().filter(start -> isStartOf(start, excusing.get()))
+                    : elections.keySet().stream()
+                            .filter(start -> start.logEnd() <= offset && start.time() <= detectedNanos)
+                            .filter(start -> start.time() >= writtenNanos
+                                    || (!truncations.isEmpty() && wasUnknownAt(start, writtenEvent)))
+                            .filter(start -> !wasUndone(start, offset, truncations, detectedNanos));
+            return starts.findFirst()
                     .map(elections::get)
                     .or(() -> truncations.stream()
                             .filter(cut -> cut.timeNanos() <= detectedNanos)
                             .findFirst());
         }
 
-        /** Returns whether a broker was up at the given time, and still in an epoch before the election. */
-        private boolean servedBefore(ReplicaReport start, int broker, long time) {
-            return wasResponsive(broker, time)
-                    && roles.stream()
-                            .filter(role -> role.broker() == broker && role.time() <= time)
-                            .reduce((earlier, later) -> later)
-                            .filter(role -> role.epoch() < start.epoch())
-                            .isPresent();
+        private static boolean isStartOf(ReplicaReport start, Election election) {
+            return start.broker() == election.to()
+                    && start.epoch() == election.after().epoch();
         }
 
-        /** Returns whether the broker responded in the last report before a time, or in the poll that followed it. */
-        private boolean wasResponsive(int broker, long time) {
-            NavigableMap<Long, ReplicaReport> all = reports.getOrDefault(broker, Collections.emptyNavigableMap());
-            Map.Entry<Long, ReplicaReport> before = all.floorEntry(time);
-            Map.Entry<Long, ReplicaReport> after = all.higherEntry(time);
-            return (before != null
-                            && (before.getValue().logEnd() >= 0
-                                    || before.getValue().truncatedTo() >= 0))
-                    || (after != null && after.getValue().isPolled());
+        /** Returns whether the leader that an election deposed may still have accepted a record at an event. */
+        private boolean wasUnknownAt(ReplicaReport start, long event) {
+            return leaders.leaderChanges().stream()
+                    .anyMatch(election ->
+                            isStartOf(start, election) && event < leaders.learnedBy(election.from(), election));
         }
 
         /** Returns whether a later leader had kept the record, and so restored it. */

@@ -5,6 +5,7 @@ import io.sunder.histories.check.finding.CheckResult.PartitionSummary;
 import io.sunder.histories.check.finding.CheckResult.Unit;
 import io.sunder.histories.check.finding.CheckResult.Untested;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.MissingEvidence;
@@ -135,6 +136,7 @@ public final class Report {
                 anomaly.events(),
                 anomaly.text().get(),
                 anomaly.ruling().clause(),
+                anomaly.ruling().permission().map(Permission::grounds),
                 anomaly.window()
                         .map(near -> context.describe(anomaly.place(), near.fromEvent(), near.toEvent()))
                         .orElse(List.of()),

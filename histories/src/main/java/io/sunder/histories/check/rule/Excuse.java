@@ -4,6 +4,7 @@ import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.ContractJson;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +20,11 @@ public sealed interface Excuse {
     sealed interface Permission extends Excuse {
         /** Returns a few words for the first line of a verdict, such as {@code enable.idempotence=false}. */
         String grounds();
+
+        /** Returns the election that decided, if any did. */
+        default Optional<Election> decidedBy() {
+            return Optional.empty();
+        }
     }
 
     /** The observation is legal only if something happened that the history neither shows nor rules out. */
@@ -111,6 +117,11 @@ public sealed interface Excuse {
      */
     record Truncated(String partition, Election election, Permission permission) implements Permission {
         @Override
+        public Optional<Election> decidedBy() {
+            return Optional.of(election);
+        }
+
+        @Override
         public String grounds() {
             return permission.grounds();
         }
@@ -123,6 +134,11 @@ public sealed interface Excuse {
 
     /** An outdated response that Kafka's protocol permits after any election. It excuses no loss. */
     record LeaderChange(Election election, String effect) implements Permission {
+        @Override
+        public Optional<Election> decidedBy() {
+            return Optional.of(election);
+        }
+
         @Override
         public String grounds() {
             return effect;

@@ -1,5 +1,6 @@
 package io.sunder.histories.check.rule;
 
+import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
 import java.util.Optional;
@@ -14,6 +15,11 @@ public sealed interface Judgement permits Ruling, Judgement.Note {
 
     /** Returns why such an anomaly is not a violation. */
     Optional<String> clause();
+
+    /** Returns what permits such an anomaly, if a rule does. */
+    default Optional<Permission> permission() {
+        return Optional.empty();
+    }
 
     /** An observation that no guarantee covers. It is listed for information, and decides nothing. */
     record Note(Optional<String> clause) implements Judgement {

@@ -11,6 +11,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.read.Event;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,9 +43,13 @@ public final class Losses {
             return Ruling.permitted(new Setting("acks", 0, "delivery is not guaranteed"));
         }
         boolean committed = partition.committedEvent(row) != EventIndex.NEVER || records.inTransaction(row);
+        // Of several possible truncations, the likeliest is one that was not undone, and that followed the send.
         return Ruling.anyOf((committed ? truncations.lossy() : truncations.all())
                         .stream()
                                 .filter(truncation -> mayRemove(truncation, row, detectedEvent))
+                                .sorted(Comparator.comparing(Truncation::reversible)
+                                        .thenComparing(truncation ->
+                                                truncation.election().observedEvent() < records.invoked(row)))
                                 .map(truncation -> truncation.removalOf(committedEvent(
                                         row, truncation.election().earliestEvent()))))
                 .or(() -> committed && !truncations.lossy().isEmpty()

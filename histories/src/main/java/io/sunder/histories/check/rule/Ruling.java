@@ -82,6 +82,11 @@ public record Ruling(Optional<Excuse> excuse, Role role) implements Judgement {
         return isForbidden() ? this : new Ruling(excuse, Role.NORMAL);
     }
 
+    @Override
+    public Optional<Permission> permission() {
+        return excuse.filter(Permission.class::isInstance).map(Permission.class::cast);
+    }
+
     public Answer answer() {
         if (excuse.isEmpty()) {
             return Answer.FORBIDDEN;
