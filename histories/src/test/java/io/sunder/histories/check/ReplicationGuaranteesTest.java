@@ -214,6 +214,50 @@ class ReplicationGuaranteesTest extends HistoryCases {
     }
 
     @Test
+    void aRecordThatWaitsWhileTheIsrShrinksMustNotBecomeVisible() {
+        String history = """
+                header %s
+                controller: a 1 epoch=0 isr=1,2,3
+                1: send a 40
+                controller: a 1 epoch=0 isr=1
+                2: read a 0=40
+                observer: a 2 leo=%d hw=0
+                observer: a 3 leo=0 hw=0
+                controller: a 1 epoch=0 isr=1,2,3
+                1: %s
+                """ + finalRead(1, "0=40");
+        expect("invalid commit-below-min-isr/violation*1", history.formatted("", 0, "ok 0"));
+        expectViolations(1, AnomalyKind.COMMIT_BELOW_MIN_ISR, history.formatted("", 0, "info"));
+        expect("invalid commit-below-min-isr/violation*1", history.formatted("acks=1", 0, "ok 0"));
+        expect("valid", history.formatted("", 1, "ok 0"));
+        expect("valid", history.formatted("eligible-leader-replicas=false", 0, "ok 0"));
+    }
+
+    @Test
+    void aDeposedLeaderMayAcknowledgeWhatItTruncatesAfterAnUncleanElection() {
+        expect("valid legal-loss/allowed*1", """
+                header unclean-leader-election=true min-insync-replicas=1
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                1: send a 40 @ 0
+                observer: a 1 leo=0 hw=0
+                observer: a 2 leo=0 hw=0
+                controller: a 2 epoch=1 isr=1,2
+                """ + finalRead(0, ""));
+    }
+
+    @Test
+    void aLaterLossDoesNotHideACommitBelowTheMinimum() {
+        expectViolations(1, AnomalyKind.ACK_BELOW_MIN_ISR, """
+                header unclean-leader-election=true
+                controller: a 1 epoch=0 isr=1
+                1: send a 40 @ 0
+                controller: a 1 epoch=0 isr=1
+                controller: a 2 epoch=1 isr=2
+                """ + finalRead(0, ""));
+    }
+
+    @Test
     void onlyTheHighWatermarkOfAFollowerFallsAndOnlyToThatOfANewLeader() {
         String history = """
                 header

@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
  * where the bug was. The id names the improvement proposal or issue that describes the bug.
  *
  * <p>The resource {@code defects.tsv} in this package, which the harness reads, describes each defect on one line: id,
- * era, anomaly, source and incorrect behaviour. The anomaly is the one that clients or a replica observer must detect
- * when the right faults are injected. It is {@code vanished-read} if records are replaced after consumers read them; a
- * record that was read but never acknowledged is detected through the other record that takes its offset. {@code
- * unavailable} needs a scenario with {@code max-unavailable}.
+ * era, anomaly, step, source and incorrect behaviour. The anomaly is the one that clients or a replica observer must
+ * detect when the right faults are injected. It is {@code vanished-read} if records are replaced after consumers read
+ * them; a record that was read but never acknowledged is detected through the other record that takes its offset.
+ * {@code unavailable} needs a scenario with {@code max-unavailable}. The step is the invariant of replication that the
+ * defect breaks in its scenario, or {@code -}.
  */
 public enum Defect {
     KIP_101(ProtocolEra.KIP_320),

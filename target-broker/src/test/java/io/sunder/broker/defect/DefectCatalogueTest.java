@@ -29,7 +29,7 @@ class DefectCatalogueTest {
                     .map(line -> List.of(line.split("\t", -1)))
                     .toList();
             for (List<String> columns : lines) {
-                assertEquals(5, columns.size(), "expected id, era, anomaly, source and description: " + columns);
+                assertEquals(6, columns.size(), "expected id, era, anomaly, step, source and description: " + columns);
                 assertTrue(columns.stream().noneMatch(String::isBlank), "a column is empty: " + columns);
             }
             assertEquals(

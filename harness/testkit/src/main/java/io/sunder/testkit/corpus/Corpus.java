@@ -52,7 +52,13 @@ public final class Corpus {
     private boolean isSaved(PlannedRun planned) {
         RunDirectory run = run(planned.key().scenario());
         return Files.exists(run.path().resolve(COMPLETE))
-                && ScenarioFile.text(run.scenario()).contains(planned.settings().text());
+                && withoutBuild(ScenarioFile.text(run.scenario()))
+                        .contains(withoutBuild(planned.settings().text()));
+    }
+
+    /** The directory of the mutated Kafka changes with each new mutant, which the runs of the others do not notice. */
+    private static String withoutBuild(String scenario) {
+        return scenario.replaceAll("(?m)^target: kafka-home:.*$", "");
     }
 
     private RunSummary execute(PlannedRun planned, OngoingRuns runs) throws InterruptedException {

@@ -17,6 +17,8 @@ public final class CorpusTable {
     private static final String HEADING =
             "# run\thistory\tverdict\tcounts; written by 'sunder selftest recheck --accept'\n";
 
+    private static final String VIOLATION = "violation:";
+
     private final Path file;
     private final Map<String, CorpusRow> rows = new TreeMap<>();
 
@@ -41,6 +43,15 @@ public final class CorpusTable {
     /** Returns the names of the runs. */
     public Set<String> names() {
         return Set.copyOf(rows.keySet());
+    }
+
+    /** Returns the kinds that are violations in the accepted result of a run; none if the table lacks the run. */
+    Set<String> violations(String name) {
+        return Optional.ofNullable(rows.get(name)).stream()
+                .flatMap(row -> row.counts().keySet().stream())
+                .filter(count -> count.startsWith(VIOLATION))
+                .map(count -> count.substring(VIOLATION.length()))
+                .collect(Collectors.toSet());
     }
 
     /** Returns a line that says how a result differs from the accepted one, or empty if it does not. */

@@ -14,7 +14,8 @@ enum AnomalyFamily {
     DURABILITY("premature-commit under-replicated-ack premature-isr-join ineligible-isr-join incomplete-leader"
             + " unsafe-truncation missed-truncation wrong-epoch-end lost-write vanished-read inconsistent-offsets"
             + " poll-skip int-poll-skip nonmonotonic-poll committed-truncation replica-divergence"
-            + " incomplete-isr-member ack-below-min-isr commit-below-min-isr epoch-regression epoch-fork"),
+            + " incomplete-isr-member ack-below-min-isr commit-below-min-isr epoch-regression epoch-fork"
+            + " dual-leadership log-start-regression"),
     /** A producer's records are written once, and in order. */
     IDEMPOTENCE("duplicate nonmonotonic-send int-nonmonotonic-send realtime-reorder"),
     /** End offsets cover what is committed, and do not decrease. */
@@ -27,7 +28,7 @@ enum AnomalyFamily {
     /** All nodes follow one committed metadata log. A node that notices a conflict with its own log exits. */
     METADATA("lost-metadata stalled-metadata metadata-divergence misplaced-replica node-exit"),
     /** Everything advances after the last heal. */
-    PROGRESS("no-progress hanging-transaction");
+    PROGRESS("no-progress hanging-transaction forgotten-producer-id");
 
     private final String anomalies;
 

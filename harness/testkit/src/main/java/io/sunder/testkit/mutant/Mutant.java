@@ -23,6 +23,9 @@ import org.objectweb.asm.tree.ClassNode;
  * docs/explanation/mutants.md.
  */
 public final class Mutant {
+    /** The areas in which every mistake has a step that Sunder can observe. */
+    private static final Set<String> REPLICATION = Set.of("replication", "controller");
+
     /** The mutants with which the search may be tuned. */
     public static final List<Mutant> TUNING = read("tuning");
 
@@ -32,10 +35,14 @@ public final class Mutant {
     /** The mutants that only test the recognizers of known bugs. */
     private static final List<Mutant> NEIGHBOURS = read("neighbours");
 
+    /** The mutants that only show the kinds of anomaly that no other run has. */
+    private static final List<Mutant> KINDS = read("kinds");
+
     private final String directory;
     private final String name;
     private final Optional<String> beside;
     private final Set<AnomalyKind> anomalies;
+    private final Optional<AnomalyKind> step;
     private final Site site;
     private final Change change;
 
@@ -47,6 +54,7 @@ public final class Mutant {
                 "reverts",
                 "beside",
                 "breaks",
+                "step",
                 "in",
                 "at",
                 "use",
@@ -63,6 +71,13 @@ public final class Mutant {
         this.anomalies = entries.required("breaks").list().stream()
                 .flatMap(guarantee -> guarantee.constant(AnomalyFamily.class).anomalies().stream())
                 .collect(Collectors.toUnmodifiableSet());
+        boolean replicates = entries.find("area")
+                .map(YamlValue::text)
+                .filter(REPLICATION::contains)
+                .isPresent();
+        this.step = (replicates ? Optional.of(entries.required("step")) : entries.find("step"))
+                .map(kind ->
+                        AnomalyKind.named(kind.text()).orElseThrow(() -> kind.error("a kind of anomaly was expected")));
         String method = entries.text("in");
         int dot = method.lastIndexOf('.');
         int uses = entries.find("of").map(count -> count.integer(1, 99)).orElse(1);
@@ -108,7 +123,9 @@ public final class Mutant {
 
     /** Returns the mutants of all sets. */
     public static List<Mutant> all() {
-        return Stream.of(TUNING, HELD_OUT, NEIGHBOURS).flatMap(List::stream).toList();
+        return Stream.of(TUNING, HELD_OUT, NEIGHBOURS, KINDS)
+                .flatMap(List::stream)
+                .toList();
     }
 
     public static Optional<Mutant> named(String name) {
@@ -123,6 +140,11 @@ public final class Mutant {
     /** Returns the ticket of the recognized bug whose method this mutant changes, if there is one. */
     public Optional<String> beside() {
         return beside;
+    }
+
+    /** Returns the anomaly that names the faulty step itself. Every mutant of replication has one. */
+    public Optional<AnomalyKind> step() {
+        return step;
     }
 
     /** Returns the YAML of a scenario that exposes this mutant in simulation. */

@@ -7,11 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
 import io.sunder.testkit.defect.GradedRun.Grade;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DefectResultTest {
     private static final PlantedDefect KIP_101 =
-            new PlantedDefect("KIP-101", "KIP_320", "lost-write", "KIP-101", "truncates too much");
+            new PlantedDefect("KIP-101", "KIP_320", "lost-write", Optional.empty(), "KIP-101", "truncates too much");
 
     private static DefectResult result(Grade with, Grade without) {
         return new DefectResult(

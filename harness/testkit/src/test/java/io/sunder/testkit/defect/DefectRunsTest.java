@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ class DefectRunsTest {
                     .withRunPath(run.path().toString());
         };
         List<PlantedDefect> defects = Stream.of("NO-SCENARIO", "KIP-101", "RP-3003")
-                .map(id -> new PlantedDefect(id, "", "lost-write", "", ""))
+                .map(id -> new PlantedDefect(id, "", "lost-write", Optional.empty(), "", ""))
                 .toList();
         List<DefectResult> reported = new ArrayList<>();
 

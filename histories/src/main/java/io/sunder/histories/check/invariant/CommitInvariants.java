@@ -5,6 +5,7 @@ import static io.sunder.histories.check.invariant.FaultySteps.offsets;
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.invariant.TracedPartition.Commit;
 import io.sunder.histories.trace.TraceMessage;
+import io.sunder.histories.trace.TracedBatch;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import java.util.List;
@@ -79,12 +80,38 @@ final class CommitInvariants {
     }
 
     /** Checks an acknowledgement with acks=all. A Produce request has no leader epoch. */
-    Optional<Anomaly> ofAcknowledgement(TracedReplica leader, TraceMessage request, Claim claim) {
+    Optional<Anomaly> ofAcknowledgement(
+            TraceMessage request, TraceMessage response, List<TracedBatch> batches, long baseOffset) {
+        long count = batches.stream()
+                .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
+                .sum();
+        Claim claim = new Claim(Kind.ACKNOWLEDGEMENT, response, baseOffset + count);
+        TracedReplica leader = partition.replica(response.fromNode());
         List<LeaderTenure> possible = possibleLeaderships(leader, request);
-        if (possible.size() != 1) {
-            return ofAny(possible, claim);
-        }
-        return ofLeader(possible.get(0), claim).or(() -> ofCopies(possible.get(0), request, claim));
+        return (possible.size() == 1 ? ofLeader(possible.get(0), claim) : ofAny(possible, claim))
+                .or(() -> possible.stream() // any of them may have had enough copies
+                        .map(own -> ofCopies(own, request, claim))
+                        .reduce((earlier, later) -> earlier.isEmpty() ? earlier : later)
+                        .orElse(Optional.empty()))
+                .or(() -> batches.isEmpty() ? Optional.empty() : ofBatch(leader, claim, batches.get(0), baseOffset));
+    }
+
+    /**
+     * Checks that the leader has an acknowledged batch at its offset. A committed batch is never replaced, unless an
+     * election or the broker itself may have lost records.
+     */
+    private Optional<Anomaly> ofBatch(TracedReplica leader, Claim claim, TracedBatch sent, long baseOffset) {
+        return leader.rewritten()
+                .otherThan(sent, baseOffset)
+                .filter(other -> !partition.hadUncleanElection() && !partition.mayHaveLostData(leader, claim.response))
+                .map(other -> FaultySteps.at(
+                                claim.response,
+                                AnomalyKind.PREMATURE_COMMIT,
+                                partition,
+                                claim.describe(partition.name()) + ", although it had truncated its log, and had"
+                                        + " another batch at offset " + baseOffset,
+                                claim.response.request())
+                        .at(baseOffset, claim.offset - 1));
     }
 
     /** Checks a claim that any leadership of a broker since the request may justify. */

@@ -227,6 +227,7 @@ final class PartitionMonitor {
                 if (response.handling() != Handling.DROPPED) {
                     follower.onServed(response.fromNode(), epoch, result.batches());
                 }
+                leadership.leader().rewritten().add(epoch, result.batches());
                 leadership.onServed(position.fetchOffset());
                 result.batches().forEach(batch -> leadership.onServed(batch.lastOffset() + 1));
             }
@@ -321,10 +322,9 @@ final class PartitionMonitor {
         }
     }
 
-    /** Checks the acknowledgement, with acks=all, of the records below an offset. */
-    void onAcknowledged(TraceMessage request, TraceMessage response, long endOffset) {
-        report(commits.ofAcknowledgement(
-                partition.replica(response.fromNode()), request, new Claim(Kind.ACKNOWLEDGEMENT, response, endOffset)));
+    /** Checks the acknowledgement, with acks=all, of batches from an offset on. */
+    void onAcknowledged(TraceMessage request, TraceMessage response, List<TracedBatch> batches, long baseOffset) {
+        report(commits.ofAcknowledgement(request, response, batches, baseOffset));
     }
 
     /** Records a request that makes its receiver, as a coordinator, write to this partition. */
@@ -347,7 +347,10 @@ final class PartitionMonitor {
                 commits.ofEndOffset(leadership, response, endOffset)
                         .ifPresent(low -> violations.addLowEndOffset(leadership, low));
             }
-            if (!stable) {
+            if (stable) {
+                // The high watermark is at least the last stable offset.
+                report(commits.ofLeader(leadership, new Claim(Kind.HIGH_WATERMARK, response, endOffset)));
+            } else {
                 onHighWatermark(leadership, request, response, endOffset);
             }
         });

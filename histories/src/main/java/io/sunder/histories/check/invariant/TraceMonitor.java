@@ -369,12 +369,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 produced.partitions(),
                 (records, result) -> active(result.partition())
                         .filter(any -> succeeded(result.error()) && result.baseOffset() >= 0)
-                        .ifPresent(partition -> {
-                            long count = records.batches().stream()
-                                    .mapToLong(batch -> batch.lastOffset() - batch.baseOffset() + 1)
-                                    .sum();
-                            partition.onAcknowledged(request, response, result.baseOffset() + count);
-                        }));
+                        .ifPresent(partition ->
+                                partition.onAcknowledged(request, response, records.batches(), result.baseOffset())));
     }
 
     private static boolean succeeded(String error) {

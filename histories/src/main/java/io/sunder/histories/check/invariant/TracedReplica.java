@@ -26,6 +26,7 @@ final class TracedReplica {
 
     private final int id;
     private final LogBound log = new LogBound();
+    private final RewrittenLog rewritten = new RewrittenLog();
     private final Deque<Divergence> divergences = new ArrayDeque<>();
     /** For each leader, the last response that no further fetch from that leader has followed. */
     private final Map<Integer, Served> unconfirmed = new HashMap<>();
@@ -75,6 +76,10 @@ final class TracedReplica {
         return log;
     }
 
+    RewrittenLog rewritten() {
+        return rewritten;
+    }
+
     /**
      * Returns whether a fetch was sent after all of its fetches so far. A request that a link held back on an older
      * connection, or in an older epoch, says nothing about the present log.
@@ -91,7 +96,8 @@ final class TracedReplica {
     void onFetch(TraceMessage request, FetchApi.Position position, long deletedOffset) {
         fetchEpoch = position.currentLeaderEpoch();
         fetchConnection = request.connection();
-        unconfirmed.remove(request.toNode());
+        Served received = unconfirmed.remove(request.toNode());
+        rewritten.onFetch(position, received == null ? List.of() : received.batches);
         lastFetch = new Sighting(position.fetchOffset(), request.sequence());
         if (position.fetchOffset() > log.endOffsetUpTo(fetchEpoch)) {
             log.addUnknown(fetchEpoch, position.fetchOffset());
@@ -146,6 +152,7 @@ final class TracedReplica {
             divergences.removeLast();
         }
         divergences.addFirst(divergence);
+        rewritten.onTruncation(divergence.leaderEpoch);
     }
 
     /** Returns the latest response that told the replica to truncate to this offset. */

@@ -32,6 +32,6 @@ public record PartitionRules(
                 new Retries(partition, new ProducerExpiry(partition, prefix, truncations)),
                 new CommittedOffsets(partition),
                 new ShareDeliveries(partition, deposed),
-                new ReplicaCopies(partition));
+                new ReplicaCopies(partition, truncations));
     }
 }

@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaCopies {
     private final PartitionEvidence partition;
     private final PartitionTimeline timeline;
+    private final Truncations truncations;
     private @Nullable Map<Integer, NavigableMap<Long, ReplicaReport>> polls;
 
-    ReplicaCopies(PartitionEvidence partition) {
+    ReplicaCopies(PartitionEvidence partition, Truncations truncations) {
+        this.truncations = truncations;
         this.partition = partition;
         this.timeline = partition.timeline();
     }
@@ -96,6 +98,7 @@ public final class ReplicaCopies {
         }
         long polledEvent = next.getValue().event();
         return !timeline.mayHaveLostLog(node, sentEvent, polledEvent)
+                && truncations.lossy().stream().noneMatch(lossy -> lossy.covers(offset, sentEvent, polledEvent))
                 && timeline.elections().stream()
                         .noneMatch(election ->
                                 election.earliestEvent() <= polledEvent && election.observedEvent() > sentEvent);

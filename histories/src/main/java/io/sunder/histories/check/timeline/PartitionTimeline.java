@@ -4,11 +4,15 @@ import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The leader epochs of one partition, with their leaders, in-sync replicas and eligible leader replicas. */
@@ -24,6 +28,12 @@ public final class PartitionTimeline {
     /** For each phase, the first event at which its leader had entered a later epoch. */
     private final long[] leftEpochEvents;
 
+    /** The events at which the result of {@link #usedIsrs} can change, in order. */
+    private final long[] isrEvents;
+
+    /** The results of {@link #usedIsrs}, by the places of its arguments among these events. Most records share one. */
+    private final Map<List<Integer>, Optional<List<List<Integer>>>> usedIsrs = new ConcurrentHashMap<>();
+
     /** No replica left the ISR of the last phase before this event. */
     private final long isrKeptUntilEvent;
 
@@ -36,6 +46,16 @@ public final class PartitionTimeline {
         this.epochs = new ReplicaEpochs(observed, reports);
         this.phases = List.copyOf(Phases.of(observed, epochs));
         this.leftEpochEvents = phases.stream().mapToLong(this::leftEpochBy).toArray();
+        this.isrEvents = LongStream.concat(
+                        LongStream.of(leftEpochEvents),
+                        phases.stream()
+                                .flatMapToLong(phase -> LongStream.of(
+                                        phase.earliestEvent(),
+                                        phase.observedEvent(),
+                                        phase.appliedEvent(),
+                                        phase.confirmedEvent())))
+                .sorted()
+                .toArray();
         this.isrKeptUntilEvent = phases.isEmpty()
                 ? EventIndex.NONE
                 : Math.max(isrKeptUntilEvent, phases.get(phases.size() - 1).confirmedEvent());
@@ -146,6 +166,12 @@ public final class PartitionTimeline {
      * or a later state has been applied.
      */
     public Optional<List<List<Integer>>> usedIsrs(long fromEvent, long toEvent) {
+        return usedIsrs.computeIfAbsent(
+                List.of(Arrays.binarySearch(isrEvents, fromEvent), Arrays.binarySearch(isrEvents, toEvent)),
+                places -> findUsedIsrs(fromEvent, toEvent));
+    }
+
+    private Optional<List<List<Integer>>> findUsedIsrs(long fromEvent, long toEvent) {
         if (phases.isEmpty() || phases.get(0).observedEvent() > fromEvent) {
             return Optional.empty();
         }
@@ -165,7 +191,9 @@ public final class PartitionTimeline {
                 used.add(phase.state().isr());
             }
         }
-        return complete && confirmed && !used.contains(List.<Integer>of()) ? Optional.of(used) : Optional.empty();
+        return complete && confirmed && !used.contains(List.<Integer>of())
+                ? Optional.of(used.stream().distinct().toList())
+                : Optional.empty();
     }
 
     /** Returns whether every ISR that a leader can have used between two events was smaller than a size. */

@@ -421,6 +421,17 @@ class CommitInvariantsTest extends TracedRun {
         assertLegal();
     }
 
+    @Test
+    void aLastStableOffsetIsCommittedToo() {
+        trace.state(1, 0, 1, 2);
+        commitTen(2);
+        endOffset(1, 0, 10, true);
+        assertLegal();
+
+        endOffset(1, 0, 15, true);
+        assertEquals(1, verdict().count(AnomalyKind.PREMATURE_COMMIT));
+    }
+
     private TraceMessage endOffset(int leader, int epoch, long offset, boolean readCommitted) {
         var query = new ListOffsetsApi.Query("orders-0", ListOffsetsApi.LATEST, -1);
         var result = new ListOffsetsApi.Result("orders-0", MessageBody.NO_ERROR, offset, epoch);

@@ -26,7 +26,7 @@ import java.util.zip.ZipFile;
 public record DefectCatalogue(List<PlantedDefect> defects) {
     private static final String ENTRY = "io/sunder/broker/defect/defects.tsv";
 
-    private static final int COLUMNS = 5;
+    private static final int COLUMNS = 6;
 
     public DefectCatalogue {
         defects = List.copyOf(defects);
@@ -104,7 +104,7 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
         }
     }
 
-    /** Parses tab-separated lines of id, era, anomaly, source and description. */
+    /** Parses tab-separated lines of id, era, anomaly, step or {@code -}, source and description. */
     public static DefectCatalogue parse(String text) {
         return new DefectCatalogue(text.lines().map(DefectCatalogue::defect).toList());
     }
@@ -115,7 +115,8 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
             throw new ClusterException("the built-in broker's list of defects is damaged: " + COLUMNS
                     + " columns were expected in '" + line + "'");
         }
-        return new PlantedDefect(columns[0], columns[1], columns[2], columns[3], columns[4]);
+        Optional<String> step = Optional.of(columns[3]).filter(kind -> !kind.equals("-"));
+        return new PlantedDefect(columns[0], columns[1], columns[2], step, columns[4], columns[5]);
     }
 
     /**
@@ -139,10 +140,12 @@ public record DefectCatalogue(List<PlantedDefect> defects) {
      * @param id the argument of {@code --defect}, such as {@code KIP-101}
      * @param era the version of the replication protocol in which the bug occurs
      * @param anomaly the name of the anomaly that a run must show
+     * @param step the name of the invariant that the faulty step breaks in its scenario, if it concerns replication
      * @param source the place where the bug is described
      * @param description a one-line description of the broker's incorrect behaviour
      */
-    public record PlantedDefect(String id, String era, String anomaly, String source, String description) {
+    public record PlantedDefect(
+            String id, String era, String anomaly, Optional<String> step, String source, String description) {
         /** Returns the symptom that a run with this defect must show. */
         public Symptom symptom() {
             return Symptom.anyOf(List.of(anomaly));

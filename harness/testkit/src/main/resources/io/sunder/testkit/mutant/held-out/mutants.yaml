@@ -5,6 +5,7 @@ mutants:
     about: A fetch from a diverged log counts as the progress of its follower.
     reverts: KAFKA-13141
     breaks: [durability, end-offsets]
+    step: premature-commit
     in: kafka.cluster.Partition.fetchRecords
     at: Optional.isPresent
     returns: false
@@ -14,6 +15,7 @@ mutants:
     about: A broker stays an eligible leader replica after an unclean shutdown.
     reverts: KIP-966
     breaks: [durability, end-offsets]
+    step: incomplete-leader
     in: org.apache.kafka.controller.ReplicationControlManager.handleBrokerShutdown
     at: FeatureControlManager.isElrFeatureEnabled
     returns: false
@@ -22,6 +24,7 @@ mutants:
     area: controller
     about: The eligible leader replicas are not cleared when the ISR reaches `min.insync.replicas` again.
     breaks: [durability, end-offsets]
+    step: incomplete-leader
     in: org.apache.kafka.controller.PartitionChangeBuilder.maybePopulateTargetElr
     at: PartitionChangeBuilder.targetElr
     use: 1

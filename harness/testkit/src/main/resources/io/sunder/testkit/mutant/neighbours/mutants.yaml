@@ -72,6 +72,7 @@ mutants:
     about: A leader appends every record with the leader epoch 0.
     beside: kafka-reorder-without-retries
     breaks: [durability, idempotence, progress]
+    step: missed-truncation
     in: kafka.cluster.Partition.appendRecordsToLeader
     at: Partition.leaderEpoch
     returns: 0

@@ -5,6 +5,7 @@ mutants:
     about: A new leader adds a follower to the ISR that has reached only its lagging high watermark.
     reverts: KAFKA-7128
     breaks: [durability, end-offsets]
+    step: premature-isr-join
     in: kafka.cluster.Partition.isFollowerInSync
     at: Option.exists
     use: 2
@@ -16,6 +17,7 @@ mutants:
     about: A new leader returns its lagging high watermark as the end offset.
     reverts: KIP-207
     breaks: [end-offsets]
+    step: premature-end-offset
     in: kafka.cluster.Partition.fetchOffsetForTimestamp
     at: UnifiedLog.highWatermark
     use: 1
@@ -27,6 +29,7 @@ mutants:
     about: The high watermark advances while the ISR is smaller than `min.insync.replicas`.
     reverts: KIP-966
     breaks: [durability, end-offsets]
+    step: commit-below-min-isr
     in: kafka.cluster.Partition.maybeIncrementLeaderHW
     at: Partition.isUnderMinIsr
     returns: false
@@ -36,6 +39,7 @@ mutants:
     about: The high watermark does not wait for a replica whose addition to the ISR is in flight.
     reverts: KIP-497
     breaks: [durability, end-offsets]
+    step: premature-isr-join
     in: kafka.cluster.Partition.maybeIncrementLeaderHW
     at: PartitionState.maximalIsr
     calls: isr
@@ -44,6 +48,7 @@ mutants:
     area: replication
     about: A leader acknowledges a write with `acks=all` at once, so a transaction can commit without it (Redpanda 6018).
     breaks: [durability, atomicity, processing]
+    step: premature-commit
     in: kafka.server.ReplicaManager.appendRecords
     at: ReplicaManager.delayedProduceRequestRequired
     returns: false
@@ -52,6 +57,7 @@ mutants:
     area: replication
     about: A deposed leader keeps its waiting produce requests, and acknowledges them when it leads again.
     breaks: [durability]
+    step: premature-commit
     in: kafka.server.ReplicaManager.applyLocalFollowersDelta
     at: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader
     skip: true
@@ -60,6 +66,7 @@ mutants:
     area: replication
     about: A follower that is behind the leader's log start offset starts its new log at the leader's end offset.
     breaks: [durability]
+    step: incomplete-isr-member
     in: kafka.server.AbstractFetcherThread.fetchOffsetAndTruncate
     at: LeaderEndPoint.fetchEarliestOffset
     use: 2
@@ -70,6 +77,7 @@ mutants:
     area: controller
     about: A snapshot of the metadata has all replicas of a partition as its ISR.
     breaks: [durability, end-offsets]
+    step: premature-isr-join
     in: org.apache.kafka.metadata.PartitionRegistration.toRecord
     at: PartitionRegistration.isr
     calls: replicas
@@ -79,6 +87,7 @@ mutants:
     about: The controller adds a broker to the ISR for what its previous incarnation had fetched.
     reverts: KIP-903
     breaks: [durability, end-offsets]
+    step: ineligible-isr-join
     in: org.apache.kafka.controller.ReplicationControlManager.ineligibleReplicasForIsr
     at: BrokerRegistration.epoch
     use: 1
@@ -90,6 +99,7 @@ mutants:
     about: The controller applies an AlterPartition request with an old partition epoch.
     reverts: KIP-497
     breaks: [durability, end-offsets]
+    step: premature-isr-join
     in: org.apache.kafka.controller.ReplicationControlManager.validateAlterPartitionData
     at: PartitionRegistration.partitionEpoch
     use: 3
@@ -101,6 +111,7 @@ mutants:
     about: A truncation that removes no record keeps an empty epoch in the leader epoch cache.
     reverts: KAFKA-10706
     breaks: [durability, progress]
+    step: missed-truncation
     in: org.apache.kafka.storage.internals.log.UnifiedLog.truncateTo
     at: LeaderEpochFileCache.truncateFromEndAsyncFlush
     use: 1
@@ -129,6 +140,7 @@ mutants:
     reverts: KAFKA-7415
     beside: kafka-missed-epoch
     breaks: [durability, end-offsets]
+    step: wrong-epoch-end
     in: kafka.cluster.Partition.makeLeader
     at: UnifiedLog.assignEpochStartOffset
     skip: true
@@ -153,6 +165,7 @@ mutants:
     area: producer state
     about: A truncation keeps the producer state of the removed batches, so their retries count as duplicates.
     breaks: [durability, idempotence, atomicity, progress]
+    step: premature-commit
     in: org.apache.kafka.storage.internals.log.UnifiedLog.truncateTo
     at: UnifiedLog.rebuildProducerState
     skip: true
@@ -250,6 +263,7 @@ mutants:
     reverts: KAFKA-13790
     beside: kafka-forgotten-expansion
     breaks: [durability, end-offsets]
+    step: premature-commit
     in: kafka.cluster.Partition.makeLeader
     at: PartitionRegistration.partitionEpoch
     use: 1
