@@ -1,7 +1,15 @@
 package io.sunder.histories.check;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.read.HistorySource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** A fault excuses what it did to a node, and not what its name or its declared effects suggest. */
@@ -62,6 +70,16 @@ class ActualFaultsTest extends HistoryCases {
                 beside("a stop of a paused node", LOST, fault(stop + " ?", "", false)),
                 beside("a rolling restart", LOST, fault(rolling, "harness 1 143", true)),
                 beside("a rolling restart during start-up", EXCUSED, fault(rolling, "harness 1 143 starting", true)));
+    }
+
+    @Test
+    void theNameOfAFaultExcusesNothing() throws IOException {
+        expect(LOST, BESIDE_A_LOST_DISK.formatted(fault("kill f begin 2 effects pause=2", "", true)));
+
+        // Jepsen names the operation, and maps each node to its result.
+        Path file = write(BESIDE_A_LOST_DISK.formatted("nemesis: kill f begin 2"));
+        Files.writeString(file, Files.readString(file).replaceFirst("\\{\"id\":\"f\"[^}]*}", "{\"2\":\"killed\"}"));
+        assertEquals(LOST, summary(HistoryCheck.check(HistorySource.of(file).requiring(Requirements.CONTRACT))));
     }
 
     @TestFactory
