@@ -96,8 +96,8 @@ class HistoryInputsTest {
         write("logs/c.log", CONSUMER);
         write("logs/p.log", "garbage\n");
 
-        assertThat(outcomes("~logs")).containsExactly("error");
-        assertThat(outcomes("~logs/c.log ~missing.log")).containsExactly("error");
+        assertThat(outcomes("~logs")).containsExactly("refused");
+        assertThat(outcomes("~logs/c.log ~missing.log")).containsExactly("refused");
     }
 
     @ParameterizedTest
@@ -138,9 +138,9 @@ class HistoryInputsTest {
                         "a/20270102T000000.000Z/fault-free/history.jsonl.zst", VALID,
                         "b/20270103T000000.000Z/sunder.log", "the cluster did not start"));
 
-        assertThat(outcomes("~ci.zip")).containsExactly("invalid", "valid", "error");
+        assertThat(outcomes("~ci.zip")).containsExactly("invalid", "valid", "refused");
         assertThat(outcomes("~ci.zip/a/20270101T000000.000Z/history.jsonl.zst ~ci.zip/c ~ci.zip/../x"))
-                .containsExactly("invalid", "error", "error");
+                .containsExactly("invalid", "refused", "refused");
     }
 
     @ParameterizedTest
@@ -185,7 +185,9 @@ class HistoryInputsTest {
         // The first run ends at byte 1,024 of a tar file. Without a whole block, zstd data looks like a cut history.
         for (int length : new int[] {Math.min(1024, whole.length - 3), Math.min(1100, whole.length / 2)}) {
             Files.write(folder.resolve(name), Arrays.copyOf(whole, length));
-            assertThat(outcomes("~" + name)).singleElement().isIn("error", name.endsWith(".zst") ? "unknown" : "error");
+            assertThat(outcomes("~" + name))
+                    .singleElement()
+                    .isIn("refused", name.endsWith(".zst") ? "unknown" : "refused");
         }
     }
 

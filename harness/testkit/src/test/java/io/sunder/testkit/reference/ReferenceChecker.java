@@ -432,7 +432,8 @@ final class ReferenceChecker {
      * A record has vanished if a consumer skipped it after a later seek to the beginning, or two other consumers did.
      */
     private List<Pass> proofsOfLoss(Occurrence record) {
-        List<Pass> over = passesOver(record).toList();
+        List<Pass> over =
+                passesOver(record).filter(p -> !maybeShared(p, record)).toList();
         Predicate<Pass> restarted = p -> p.session.fromBeginning() && p.session.began() > record.lastRead();
         List<Pass> continued = over.stream()
                 .filter(p -> !restarted.test(p) && p.before > record.lastRead())
@@ -466,7 +467,24 @@ final class ReferenceChecker {
         AnomalyKind kind = pass.within ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
         List<Occurrence> skipped =
                 story.between(pass.from + 1, pass.to).filter(this::sound).toList();
-        addSkip(kind, skipped, o -> deleted(pass.within, o, pass.event));
+        Predicate<Occurrence> allowed = o -> deleted(pass.within, o, pass.event);
+        reportable(skipped, allowed)
+                .filter(o -> maybeShared(pass, o))
+                .ifPresentOrElse(
+                        o -> add(kind, AnomalyClass.NOTE, o.offset(), o.value()),
+                        () -> addSkip(kind, skipped, allowed));
+    }
+
+    /** A record that one member skips within a poll and some member receives may have been reassigned. */
+    private boolean maybeShared(Pass pass, Occurrence record) {
+        return pass.within
+                && pass.session.ofGroup()
+                && history.events().stream()
+                        .noneMatch(
+                                row -> row instanceof GeneratedEvent.Commit || row instanceof GeneratedEvent.Rebalance)
+                && story.reads.stream()
+                        .anyMatch(r -> r.offset() == record.offset()
+                                && story.sessions.get(r.session()).ofGroup());
     }
 
     /** Reports the offsets with several values. Returns the records that legally gave way to another. */

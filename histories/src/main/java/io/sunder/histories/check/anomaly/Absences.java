@@ -88,7 +88,8 @@ final class Absences {
     private void skipped(int row, int gap) {
         boolean wasRead = records.wasRead(row);
         boolean conclusive = wasRead && isConfirmed(row, gap);
-        if (!conclusive && losses.mayBeOfEarlierLog(gap, row)) {
+        if ((!conclusive && losses.mayBeOfEarlierLog(gap, row))
+                || PollOrder.shared(partition, gap, row).isPresent()) {
             return;
         }
         Ruling deletion = cleanup.deletion(row, partition.absence(gap));

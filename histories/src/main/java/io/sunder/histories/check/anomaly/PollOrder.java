@@ -11,6 +11,7 @@ import io.sunder.histories.check.rule.Judgement;
 import io.sunder.histories.check.rule.Judgement.Note;
 import io.sunder.histories.check.rule.Positions.Rewind;
 import io.sunder.histories.check.rule.Ruling;
+import io.sunder.histories.history.ClientTrait;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -62,6 +63,24 @@ public final class PollOrder {
         report.compared(Guarantee.MONOTONIC_READS, continued, "read");
     }
 
+    /**
+     * Returns why a skip within a poll is only a note: the reader's group received the record, and may be a share group
+     * that the history does not declare. Clients that log their rebalances have no share group.
+     */
+    static Optional<String> shared(PartitionCheck partition, int gap, int row) {
+        Gaps gaps = partition.index().gaps();
+        if (gaps.kind(gap) != Gaps.Kind.WITHIN_POLL || partition.contract().has(ClientTrait.LOGS_REBALANCES)) {
+            return Optional.empty();
+        }
+        return partition.index().groups().stream()
+                .filter(progress -> progress.group().mayShare()
+                        && progress.group().hadMember(gaps.process(gap))
+                        && progress.received().has(partition.records().offset(row)))
+                .findFirst()
+                .map(progress -> "another member of " + progress.group().describe()
+                        + " received it, and the history does not rule out a share group");
+    }
+
     private AnomalyKind skip(int gap) {
         return gaps.kind(gap) == Gaps.Kind.WITHIN_POLL ? AnomalyKind.INT_POLL_SKIP : AnomalyKind.POLL_SKIP;
     }
@@ -94,7 +113,9 @@ public final class PollOrder {
 
     private void skipped(int gap, PartitionCheck.RuledRecord record) {
         int row = record.row();
-        report.add(skipped(skip(gap), record.ruling(), gap, row, record.count(), records.firstRead(row)));
+        Optional<String> shared = shared(partition, gap, row);
+        Judgement judgement = shared.isPresent() ? new Judgement.Note(shared) : record.ruling();
+        report.add(skipped(skip(gap), judgement, gap, row, record.count(), records.firstRead(row)));
     }
 
     private Anomaly skipped(AnomalyKind kind, Judgement ruling, int gap, int row, int count, long read) {

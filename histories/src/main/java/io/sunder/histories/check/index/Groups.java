@@ -40,6 +40,7 @@ public final class Groups {
 
     void commitInvoked(Event event, OpenOperation operation) {
         ObservedGroup group = consumers.groupOf(event);
+        group.commits();
         for (int i = 0; i < event.partitionCount(); i++) {
             progress(group, event.partition(i)).commits().invoked(event.process(), event.endOffset(i), event.index());
             operation.note(event.partition(i), Records.NONE, event.endOffset(i));
@@ -132,6 +133,7 @@ public final class Groups {
             return;
         }
         ObservedGroup group = consumers.groupOf(event);
+        group.commits();
         for (int range = 0; range < event.ranges(); range++) {
             GroupProgress progress = progress(group, event.rangePartition(range));
             long end = event.rangeEnd(range);

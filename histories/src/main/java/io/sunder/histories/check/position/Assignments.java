@@ -88,6 +88,8 @@ final class Assignments {
     private ObservedGroup join(TrackedConsumer consumer, Event event, long invokeEvent) {
         ObservedGroup group = consumers.group(event.groupName());
         group.members++;
+        group.allMembers.add(consumer.process);
+        group.hadSeveralMembers |= group.members > 1;
         group.changedAt = event.index();
         consumer.group = Optional.of(group);
         consumer.shares = assignment == Assignment.SHARE;

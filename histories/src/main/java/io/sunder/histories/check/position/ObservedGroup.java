@@ -2,11 +2,15 @@ package io.sunder.histories.check.position;
 
 import io.sunder.histories.check.timeline.EventIndex;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 
 /** A consumer group or share group and its membership. */
 public final class ObservedGroup {
     String name;
     int members;
+    final LongOpenHashSet allMembers = new LongOpenHashSet();
+    boolean hadSeveralMembers;
+    private boolean commits;
     long changedAt = EventIndex.NONE;
     boolean rebalancesRecorded;
     boolean autoCommits;
@@ -38,6 +42,20 @@ public final class ObservedGroup {
     /** Returns whether the history records the group's rebalances. If so, it records all of them. */
     public boolean rebalancesRecorded() {
         return rebalancesRecorded;
+    }
+
+    public boolean hadMember(long process) {
+        return allMembers.contains(process);
+    }
+
+    /** Notes that a member commits an offset, which the members of a share group cannot do. */
+    public void commits() {
+        commits = true;
+    }
+
+    /** Returns whether it has had several members at once, and nothing tells it from a share group. */
+    public boolean mayShare() {
+        return hadSeveralMembers && !commits && !autoCommits && !rebalancesRecorded;
     }
 
     /** Returns whether a member's client library commits by itself. The history then lacks these commits. */
