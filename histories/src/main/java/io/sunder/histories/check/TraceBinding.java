@@ -26,7 +26,8 @@ public final class TraceBinding {
     }
 
     /**
-     * Returns the trace, which reads as absent if it is damaged or belongs to another run. That the history declares it and the file is absent is a problem too. It is verified on first use.
+     * Returns the trace, which reads as absent if it is damaged or belongs to another run. That the history declares it
+     * and the file is absent is a problem too. It is verified on first use.
      */
     public static TraceFile bind(TraceFile trace, HistoryIndex history) {
         return trace.verifiedBy(new TraceBinding(trace, history)::problem);

@@ -181,8 +181,8 @@ public final class Requirements {
     }
 
     /**
-     * Returns the guarantees of both, with the default unless either removes it, and with the waiver of either. If both assume a setting, the other
-     * one's value applies.
+     * Returns the guarantees of both, with the default unless either removes it, and with the waiver of either. If both
+     * assume a setting, the other one's value applies.
      */
     public Requirements and(Requirements other) {
         return new Requirements(

@@ -15,7 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class GuaranteesJson {
     private GuaranteesJson() {}
 
-    /** Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective} and {@code guarantees} to an object. */
+    /**
+     * Adds the fields {@code headline}, {@code allowed-by}, {@code waived}, {@code effective} and {@code guarantees} to
+     * an object.
+     */
     public static void write(Guarantees guarantees, ObjectNode parent) {
         parent.put("headline", guarantees.headline());
         guarantees

@@ -331,8 +331,8 @@ public final class PartitionCheck {
     }
 
     /**
-     * Searches the matching records from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Returns the first
-     * whose ruling is forbidden, or else the first whose ruling is undecided; empty only if all are permitted.
+     * Searches the matching records from {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Returns the
+     * first whose ruling is forbidden, or else the first whose ruling is undecided; empty only if all are permitted.
      */
     public Optional<RuledRecord> firstUnexcused(
             long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {

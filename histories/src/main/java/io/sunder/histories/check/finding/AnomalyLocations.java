@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  * The offsets and events of all findings of one kind and class in one partition, including those that are not kept as
  * examples. Groups the findings into extents by the election or truncation that made them final.
  *
- * <p>The cause of an excused finding is the election that its excuse holds. That of any other is searched among the same
- * elections: a loss becomes final with the first leader whose log ends at or before the offset, because all other
+ * <p>The cause of an excused finding is the election that its excuse holds. That of any other is searched among the
+ * same elections: a loss becomes final with the first leader whose log ends at or before the offset, because all other
  * replicas then truncate to that log (KIP-101).
  */
 public final class AnomalyLocations {

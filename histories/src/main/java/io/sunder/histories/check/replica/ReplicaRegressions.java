@@ -127,8 +127,8 @@ public final class ReplicaRegressions {
     }
 
     /**
-     * Returns the position of the first missing record that compaction cannot have removed, or else of the first for which
-     * that is undecided, or their count if there is none.
+     * Returns the position of the first missing record that compaction cannot have removed, or else of the first for
+     * which that is undecided, or their count if there is none.
      */
     private static int firstUncompacted(PartitionCheck partition, LostRecords truncation) {
         int undecided = truncation.offsets().size();

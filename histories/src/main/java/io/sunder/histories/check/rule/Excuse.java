@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
  * The reason why an observation is not a violation. It holds the setting, the injected fault or the election that
  * decided, or names the evidence that is missing. What a broker did permits no loss by itself: a {@link Truncated} log
  * needs a permission of its own.
+ *
+ * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
  */
 public sealed interface Excuse {
     /** Returns the excuse as a clause for the user. No decision reads it. */

@@ -49,8 +49,8 @@ public final class RequestedDeletions {
     }
 
     /**
-     * Rules on a group that has lost its state in the topic between two events. A new topic id is only the broker's word,
-     * so it permits nothing without a fault that requested the deletion.
+     * Rules on a group that has lost its state in the topic between two events. A new topic id is only the broker's
+     * word, so it permits nothing without a fault that requested the deletion.
      */
     static Ruling ofGroupState(PartitionEvidence partition, long storedEvent, long detectedEvent) {
         return ofTopic(partition, detectedEvent, "the coordinator removes the offsets of a deleted topic")

@@ -98,6 +98,9 @@ public interface ImportListener {
         }
     }
 
-    /** Adds a note for the user, about something that cannot hide an anomaly. Repeated notes are printed once, with a count. */
+    /**
+     * Adds a note for the user, about something that cannot hide an anomaly. Repeated notes are printed once, with a
+     * count.
+     */
     default void note(String note) {}
 }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The messages of an import. Missing evidence and alarms are also written to the history, so that the verdict has them. */
+/**
+ * The messages of an import. Missing evidence and alarms are also written to the history, so that the verdict has them.
+ */
 public final class ImportNotes {
     private static final int MAX_EXCERPT_LENGTH = 80;
 

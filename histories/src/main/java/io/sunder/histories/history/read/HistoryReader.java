@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a history of any size to a visitor in constant memory. An incomplete last line without a newline, as left by
- * a killed recorder, is missing evidence. Any other invalid or inconsistent event causes a {@code HistoryException}. Blank
- * lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
+ * a killed recorder, is missing evidence. Any other invalid or inconsistent event causes a {@code HistoryException}.
+ * Blank lines are skipped. A background thread parses ahead; the visitor is called on the caller's thread.
  */
 public final class HistoryReader {
     private static final int BATCHES_AHEAD = 3;

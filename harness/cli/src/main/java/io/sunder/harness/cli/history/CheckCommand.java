@@ -38,7 +38,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
         name = "check",
         subcommands = CheckClientCommand.class,
         description = {
-            "Checks saved histories or the logs of other tools, and prints verdicts.",
+            "Checks saved histories, or the logs of other tools.",
             "Reads JSON Lines, Jepsen's EDN, the formats of 'sunder import', zip and tar, plain or compressed with gzip or zstd. The verdict depends only on the file and the trace next to it, so it equals that of the run.",
             ""
         },
