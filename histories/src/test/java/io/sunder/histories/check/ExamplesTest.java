@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that each saved history has the verdict listed in the README. */
 class ExamplesTest {
@@ -56,6 +57,15 @@ class ExamplesTest {
             assertEquals(there, listed);
             assertTrue(listed.size() >= 25, listed::toString);
         }
+    }
+
+    @Test
+    void theRecordedRunIsValidOnlyWithItsTrace(@TempDir Path elsewhere) throws IOException {
+        Path history = DIRECTORY.resolve("recorded-run/history.jsonl.zst");
+        Path alone = Files.copy(history, elsewhere.resolve("history.jsonl.zst"));
+
+        assertEquals("valid", HistoryCheck.check(history).outcome().json());
+        assertEquals("unknown", HistoryCheck.check(alone).outcome().json());
     }
 
     @Test
