@@ -53,8 +53,7 @@ public record HistoryHeader(
             "max-stall-ms",
             "max-unavailable-ms",
             "max-send-ms",
-            "load",
-            RequirementsJson.OLDER_WAIVER);
+            "load");
 
     /** The fields that decide what is checked. A header may have any others, unless they look like one of these. */
     private static final List<String> DECIDING_FIELDS = List.of("contract", "assume", "require", "expect", "topics");

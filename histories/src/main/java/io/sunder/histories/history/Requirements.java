@@ -28,19 +28,15 @@ public final class Requirements {
     public static final String WAIVER = "allow-missing-evidence";
 
     /** The requirements of a user who has written none. */
-    public static final Requirements DEFAULT = new Requirements(true, Set.of(), ContractOverrides.NONE);
+    public static final Requirements DEFAULT = new Requirements(true, Set.of(), ContractOverrides.NONE, false);
 
     /** Asks only whether the broker has kept what its settings promise. */
-    public static final Requirements CONTRACT = new Requirements(false, Set.of(), ContractOverrides.NONE);
+    public static final Requirements CONTRACT = new Requirements(false, Set.of(), ContractOverrides.NONE, false);
 
     private final boolean withDefault;
     private final Set<Guarantee> guarantees;
     private final ContractOverrides settings;
     private final boolean allowsMissingEvidence;
-
-    private Requirements(boolean withDefault, Collection<Guarantee> guarantees, ContractOverrides settings) {
-        this(withDefault, guarantees, settings, false);
-    }
 
     private Requirements(
             boolean withDefault,
@@ -65,7 +61,8 @@ public final class Requirements {
                         .filter(word -> !word.equals(CONTRACT_ONLY))
                         .map(Requirements::guarantee)
                         .toList(),
-                ContractOverrides.NONE);
+                ContractOverrides.NONE,
+                false);
     }
 
     /**
@@ -86,7 +83,7 @@ public final class Requirements {
     }
 
     static Requirements assuming(ContractOverrides settings) {
-        return new Requirements(true, Set.of(), settings);
+        return new Requirements(true, Set.of(), settings, false);
     }
 
     /**

@@ -8,9 +8,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Converts {@link Requirements} to and from the fields that headers and verdicts share. */
 public final class RequirementsJson {
-    /** The field of {@code expect} in which older headers have the waiver. */
-    static final String OLDER_WAIVER = "allow-lost-evidence";
-
     private RequirementsJson() {}
 
     /** Sets {@code "require":["contract","order"]}, {@code "assume":{"acks":"all"}} and the waiver, unless empty. */
@@ -39,9 +36,9 @@ public final class RequirementsJson {
         words.addAll(StrictJson.list(claim, "guarantees", String.class));
         ObjectNode fields = claim.without("guarantees");
         StrictJson.field(header, "assume", ObjectNode.class).ifPresent(fields::setAll);
-        boolean waived = StrictJson.field(header, Requirements.WAIVER, Boolean.class)
-                .or(() -> StrictJson.field(header.path("expect"), OLDER_WAIVER, Boolean.class))
-                .orElse(false);
+        boolean waived =
+                StrictJson.field(header, Requirements.WAIVER, Boolean.class).orElse(false);
+
         return Requirements.parse(words)
                 .and(Requirements.assuming(ContractOverrides.ofJson(fields)))
                 .allowingMissingEvidence(waived);

@@ -136,8 +136,6 @@ class InvariantCheckTest extends TracedRun {
 
         headerFields = "\"allow-missing-evidence\":true,";
         assertNotChecked("it is full", verdict());
-        headerFields = "\"expect\":{\"allow-lost-evidence\":true},";
-        assertNotChecked("it is full", verdict());
     }
 
     @Test
