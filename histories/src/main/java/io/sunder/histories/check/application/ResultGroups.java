@@ -1,6 +1,7 @@
 package io.sunder.histories.check.application;
 
 import io.sunder.histories.check.finding.Anomaly;
+import io.sunder.histories.check.finding.AnomalyLocations;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ApplicationTimeline.Recorded;
@@ -90,19 +91,9 @@ final class ResultGroups {
     }
 
     private Extent extent(Group group) {
-        List<OffsetRange> ranges = new ArrayList<>();
-        group.anomalies.stream()
+        List<OffsetRange> ranges = AnomalyLocations.union(group.anomalies.stream()
                 .flatMapToLong(anomaly -> anomaly.offset().stream())
-                .sorted()
-                .distinct()
-                .forEach(offset -> {
-                    int last = ranges.size() - 1;
-                    if (last >= 0 && ranges.get(last).last() + 1 == offset) {
-                        ranges.set(last, new OffsetRange(ranges.get(last).first(), offset));
-                    } else {
-                        ranges.add(new OffsetRange(offset, offset));
-                    }
-                });
+                .mapToObj(offset -> new OffsetRange(offset, offset)));
         LongSummaryStatistics times = group.anomalies.stream()
                 .mapToLong(anomaly -> history.times().time(events(anomaly).get(0)))
                 .summaryStatistics();

@@ -5,28 +5,28 @@ import io.sunder.histories.check.index.Records;
 import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Election;
+import io.sunder.histories.check.timeline.EventTimes;
 import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Extent.OffsetRange;
-import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -39,18 +39,12 @@ import java.util.stream.Stream;
  * replicas then truncate to that log (KIP-101).
  */
 public final class AnomalyLocations {
-    private static final long NO_VALUE = Long.MAX_VALUE;
 
     private final AnomalyKind kind;
     private final AnomalyClass anomalyClass;
     private final boolean onlyRequired;
     private final String partition;
-    private final LongArrayList offsets = new LongArrayList();
-    private final LongArrayList lastOffsets = new LongArrayList();
-    private final LongArrayList values = new LongArrayList();
-    private final LongArrayList firstEvents = new LongArrayList();
-    private final LongArrayList lastEvents = new LongArrayList();
-    private final List<Optional<Permission>> permissions = new ArrayList<>();
+    private final List<FindingPlace> places = new ArrayList<>();
 
     AnomalyLocations(AnomalyKind kind, AnomalyClass anomalyClass, boolean onlyRequired, String partition) {
         this.kind = kind;
@@ -61,15 +55,13 @@ public final class AnomalyLocations {
 
     void add(Anomaly anomaly) {
         List<Long> events = anomaly.events();
-        permissions.add(anomaly.ruling().permission());
-        offsets.add(anomaly.offsets().map(OffsetRange::first).orElse(-1L).longValue());
-        lastOffsets.add(anomaly.offsets().map(OffsetRange::last).orElse(-1L).longValue());
-        values.add(anomaly.value()
-                .map(value -> value.id().orElse(NO_VALUE))
-                .orElse(NO_VALUE)
-                .longValue());
-        firstEvents.add(events.isEmpty() ? 0L : Collections.min(events).longValue());
-        lastEvents.add(events.isEmpty() ? 0L : Collections.max(events).longValue());
+        places.add(new FindingPlace(
+                anomaly.offsets().map(OffsetRange::first).orElse(Event.UNKNOWN_OFFSET),
+                anomaly.offsets().map(OffsetRange::last).orElse(Event.UNKNOWN_OFFSET),
+                anomaly.value().map(Anomaly.Value::id).orElse(OptionalLong.empty()),
+                events.isEmpty() ? 0 : events.get(0),
+                events.isEmpty() ? 0 : events.get(events.size() - 1),
+                anomaly.ruling().permission()));
     }
 
     public AnomalyKind kind() {
@@ -91,27 +83,44 @@ public final class AnomalyLocations {
 
     /** Returns the ids of the affected values, as assigned by the history's index. */
     public LongStream values() {
-        return values.longStream().filter(value -> value != NO_VALUE);
+        return places().flatMapToLong(place -> place.value.stream());
     }
 
     /**
      * The place of one finding.
      *
      * @param offset the first affected offset; negative if it is unknown
+     * @param lastOffset the last one
      * @param value the id of the affected value, if any
      * @param firstEvent index of the first event that proves the finding
      * @param lastEvent index of the last one
+     * @param permission what permits the finding, if anything does
      */
-    public record FindingPlace(long offset, OptionalLong value, long firstEvent, long lastEvent) {}
+    public record FindingPlace(
+            long offset,
+            long lastOffset,
+            OptionalLong value,
+            long firstEvent,
+            long lastEvent,
+            Optional<Permission> permission) {}
 
     /** Returns the place of each finding. */
     public Stream<FindingPlace> places() {
-        return IntStream.range(0, offsets.size())
-                .mapToObj(i -> new FindingPlace(
-                        offsets.getLong(i),
-                        values.getLong(i) == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(values.getLong(i)),
-                        firstEvents.getLong(i),
-                        lastEvents.getLong(i)));
+        return places.stream();
+    }
+
+    /** Returns the fewest ranges that have the same offsets, in ascending order. */
+    public static List<OffsetRange> union(Stream<OffsetRange> ranges) {
+        List<OffsetRange> union = new ArrayList<>();
+        ranges.sorted(Comparator.comparingLong(OffsetRange::first)).forEachOrdered(range -> {
+            int last = union.size() - 1;
+            if (last >= 0 && range.first() - union.get(last).last() <= 1) {
+                union.set(last, union.get(last).span(range));
+            } else {
+                union.add(range);
+            }
+        });
+        return union;
     }
 
     /**
@@ -140,81 +149,67 @@ public final class AnomalyLocations {
 
     /** Returns one extent for each cause, by time. */
     List<Extent> extents(HistoryIndex history) {
+        EventTimes times = history.times();
         Records records =
                 history.partition(history.partitionIds().id(partition)).records();
         Causes causes = new Causes(
                 history.cluster().partition(partition),
                 kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
-        Map<Optional<Cause>, ExtentBuilder> builders = new LinkedHashMap<>();
-        for (int i = 0; i < offsets.size(); i++) {
-            long writtenEvent = writtenEvent(i, records);
-            long writtenNanos = history.times().time(writtenEvent);
-            long detectedNanos = history.times().time(lastEvents.getLong(i));
-            builders.computeIfAbsent(
-                            causes.decisive(
-                                    permissions.get(i), offsets.getLong(i), writtenEvent, writtenNanos, detectedNanos),
-                            cause -> new ExtentBuilder())
-                    .add(offsets.getLong(i), lastOffsets.getLong(i), writtenNanos, detectedNanos);
+        Map<Optional<Cause>, List<FindingPlace>> byCause = new LinkedHashMap<>();
+        for (FindingPlace place : places) {
+            long writtenEvent = writtenEvent(place, records);
+            Optional<Cause> decisive = causes.decisive(
+                    place.permission,
+                    place.offset,
+                    writtenEvent,
+                    times.time(writtenEvent),
+                    times.time(place.lastEvent));
+            byCause.computeIfAbsent(decisive, cause -> new ArrayList<>()).add(place);
         }
-        return builders.entrySet().stream()
-                .map(each -> each.getValue().extent(causes, each.getKey()))
-                .sorted(Comparator.comparingLong(Extent::fromNanos))
-                .toList();
+        List<Extent> extents = new ArrayList<>();
+        byCause.forEach((decisive, same) -> {
+            LongSummaryStatistics written = same.stream()
+                    .mapToLong(place -> times.time(writtenEvent(place, records)))
+                    .summaryStatistics();
+            long detectedNanos = same.stream()
+                    .mapToLong(place -> times.time(place.lastEvent))
+                    .min()
+                    .orElseThrow();
+            List<OffsetRange> ranges = union(same.stream()
+                    .filter(place -> place.offset >= 0)
+                    .map(place -> new OffsetRange(place.offset, place.lastOffset)));
+            List<Cause> all = decisive.stream()
+                    .flatMap(cause -> causes
+                            .causesOf(
+                                    cause,
+                                    ranges.get(0).first(),
+                                    ranges.get(ranges.size() - 1).last(),
+                                    written.getMin())
+                            .stream())
+                    .filter(cause -> mayHaveLaterCause() || cause.timeNanos() <= detectedNanos)
+                    .toList();
+            extents.add(
+                    new Extent(partition, same.size(), ranges, written.getMin(), written.getMax(), detectedNanos, all));
+        });
+        extents.sort(Comparator.comparingLong(Extent::fromNanos));
+        return extents;
+    }
+
+    /** The last copy of a lost record may be truncated after the loss is detected. A regression has no later cause. */
+    private boolean mayHaveLaterCause() {
+        return kind != AnomalyKind.HIGH_WATERMARK_REGRESSION && kind != AnomalyKind.END_OFFSET_REGRESSION;
     }
 
     /**
      * Returns the first event at which the record was certainly at its offset. A truncation during its send removed
      * another record.
      */
-    private long writtenEvent(int i, Records records) {
-        int row = values.getLong(i) == NO_VALUE ? Records.NONE : records.rowOf(values.getLong(i));
+    private long writtenEvent(FindingPlace place, Records records) {
+        int row = place.value.isPresent() ? records.rowOf(place.value.getAsLong()) : Records.NONE;
         boolean fromItsSend = row != Records.NONE
                 && records.acked(row)
-                && (kind.isAcknowledgedLoss() || records.invoked(row) == firstEvents.getLong(i));
-        return fromItsSend ? records.completed(row) : firstEvents.getLong(i);
-    }
-
-    /** Accumulates the findings that have the same cause. */
-    private final class ExtentBuilder {
-        private final LongArrayList firsts = new LongArrayList();
-        private final LongArrayList lasts = new LongArrayList();
-        private long count;
-        private long from = Long.MAX_VALUE;
-        private long to = Long.MIN_VALUE;
-        private long detectedNanos = Long.MAX_VALUE;
-
-        void add(long first, long last, long writtenAtNanos, long detectedAtNanos) {
-            count++;
-            if (first >= 0) {
-                firsts.add(first);
-                lasts.add(last);
-            }
-            from = Math.min(from, writtenAtNanos);
-            to = Math.max(to, writtenAtNanos);
-            detectedNanos = Math.min(detectedNanos, detectedAtNanos);
-        }
-
-        Extent extent(Causes causes, Optional<Cause> decisive) {
-            long[] starts = firsts.longStream().sorted().toArray();
-            long[] ends = lasts.longStream().sorted().toArray();
-            List<OffsetRange> ranges = new ArrayList<>();
-            int first = 0;
-            for (int i = 1; i <= starts.length; i++) {
-                if (i == starts.length || starts[i] - ends[i - 1] > 1) {
-                    ranges.add(new OffsetRange(starts[first], ends[i - 1]));
-                    first = i;
-                }
-            }
-            // The last copy of a lost record may be truncated after the loss is detected, but a regression has no later
-            // cause.
-            boolean regression =
-                    kind == AnomalyKind.HIGH_WATERMARK_REGRESSION || kind == AnomalyKind.END_OFFSET_REGRESSION;
-            List<Cause> all = decisive.stream()
-                    .flatMap(cause -> causes.causesOf(cause, starts[0], ends[ends.length - 1], from).stream())
-                    .filter(cause -> !regression || cause.timeNanos() <= detectedNanos)
-                    .toList();
-            return new Extent(partition, count, ranges, from, to, detectedNanos, all);
-        }
+                && (kind.isAcknowledgedLoss() || records.invoked(row) == place.firstEvent);
+        return fromItsSend ? records.completed(row) : place.firstEvent;
     }
 
     /** Finds the elections and truncations of one partition that caused a finding. */
