@@ -8,9 +8,8 @@ import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
+import io.sunder.histories.check.timeline.RunNotes;
 import io.sunder.histories.history.Guarantee;
-import io.sunder.histories.history.HistoryHeader;
-import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -46,20 +45,15 @@ final class UnknownReasons {
 
     private static List<UnknownReason> of(HistoryIndex history, CheckResult checked) {
         UnknownReasons unknown = new UnknownReasons(history);
-        if (!history.faults().notes().neverReady().isEmpty()) {
+        RunNotes notes = history.faults().notes();
+        if (!notes.neverReady().isEmpty()) {
             // Other reasons, such as missing sends and polls, would only be consequences.
-            history.faults().notes().neverReady().forEach(problem -> unknown.add(Kind.CLUSTER_NOT_READY, problem));
+            notes.neverReady().forEach(problem -> unknown.add(Kind.CLUSTER_NOT_READY, problem));
             return unknown.reasons;
         }
-        history.faults().notes().clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
-        history.faults()
-                .notes()
-                .alarms()
-                .forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
-        history.faults()
-                .notes()
-                .untested()
-                .forEach(problem -> unknown.add(Kind.STATE_NOT_REACHED, "vacuous: " + problem));
+        notes.clientProblems().forEach(problem -> unknown.add(Kind.CLIENT_FAILED, problem));
+        notes.alarms().forEach(alarm -> unknown.add(Kind.VERIFIER_ALARM, "the tool reported a problem in " + alarm));
+        notes.untested().forEach(problem -> unknown.add(Kind.STATE_NOT_REACHED, "vacuous: " + problem));
         unknown.traffic(!new TestedDumps(checked).isEmpty());
         unknown.faults();
         if (history.requiresFinalRead()) {
@@ -102,14 +96,9 @@ final class UnknownReasons {
     }
 
     private void traffic(boolean hasDumps) {
-        long minAcknowledged = history.header()
-                .map(HistoryHeader::expectations)
-                .map(Expectations::minAcknowledged)
-                .orElse(1L);
-        boolean expectsSends =
-                history.header().map(header -> header.expectations().sends()).orElse(true);
-        boolean tooFew = expectsSends && history.acknowledged() < minAcknowledged;
-        if (tooFew) {
+        long minAcknowledged = history.expectations().minAcknowledged();
+        boolean expectsSends = history.expectations().sends();
+        if (expectsSends && history.acknowledged() < minAcknowledged) {
             add(
                     Kind.TOO_FEW_ACKNOWLEDGED,
                     "too few acknowledged sends: " + history.acknowledged() + ", expected at least " + minAcknowledged);

@@ -223,7 +223,7 @@ class ExportTest {
         Path edn = Files.writeString(folder.resolve("x.edn"), export(file, ExportFormat.EDN));
         HistoryIndex back = HistoryIndex.of(edn);
         assertEquals(HistoryIndex.of(file).header(), back.header());
-        assertTrue(back.groups().all().iterator().next().rebalancesRecorded());
+        assertTrue(back.groups().iterator().next().rebalancesRecorded());
     }
 
     private Path crashesAndRebalances() throws IOException {

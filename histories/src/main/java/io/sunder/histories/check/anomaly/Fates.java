@@ -166,6 +166,11 @@ final class Fates {
         return Optional.ofNullable(contests.get(offset));
     }
 
+    /** Returns the evidence on which the decisions rest. */
+    Absences absences() {
+        return absences;
+    }
+
     /** Returns the expected rows that may be absent or unread. All others were served. */
     IntStream doubted() {
         return doubted.stream();
@@ -174,16 +179,6 @@ final class Fates {
     /** Returns the evidence that a row is absent, if there is any. */
     Optional<Disappearance> disappearance(int row) {
         return Optional.ofNullable(absent.get(row));
-    }
-
-    /** Returns the final read, if it should have returned an unread record. */
-    Optional<PartitionFinalRead> finalReadAfter(int row) {
-        return absences.finalReadAfter(row);
-    }
-
-    /** Returns why an unread record may still become visible after the final read. */
-    Optional<String> pending(int row, PartitionFinalRead read) {
-        return absences.pending(row, read);
     }
 
     /** Returns the fate of a row's record. It is lost only if all its copies are. */

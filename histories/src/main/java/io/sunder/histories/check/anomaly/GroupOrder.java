@@ -166,27 +166,14 @@ public final class GroupOrder {
 
     private void checkRegression(Move move, int row, boolean rebalanced) {
         if (!rebalanced) {
-            wentBack(
-                    move,
-                    row,
-                    partition.hasViolation(row)
-                            || Processing.processedTwiceFrom(partition.transactions(), progress, move));
+            Ruling rewind = rewinds.of(move.from(), move.fromEvent(), move);
+            report.add(backwards(AnomalyKind.NONMONOTONIC_POLL, rewind, move, row)
+                    .consequenceIf(partition.hasViolation(row)
+                            || Processing.processedTwiceFrom(partition.transactions(), progress, move)));
         } else if (!partition.hasViolation(row)) {
-            redelivered(move, row);
+            Note note = new Note(Optional.of("assignment=subscribe: a rebalance may move a position"));
+            report.add(backwards(AnomalyKind.REDELIVERY, note, move, row));
         }
-    }
-
-    private void wentBack(Move move, int row, boolean consequence) {
-        report.add(backwards(AnomalyKind.NONMONOTONIC_POLL, rewinds.of(move.from(), move.fromEvent(), move), move, row)
-                .consequenceIf(consequence));
-    }
-
-    private void redelivered(Move move, int row) {
-        report.add(backwards(
-                AnomalyKind.REDELIVERY,
-                new Note(Optional.of("assignment=subscribe: a rebalance may move a position")),
-                move,
-                row));
     }
 
     private Anomaly backwards(AnomalyKind kind, Judgement ruling, Move move, int row) {

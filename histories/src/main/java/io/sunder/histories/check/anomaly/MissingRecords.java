@@ -110,7 +110,7 @@ public final class MissingRecords {
 
     /** Reports an unread record of which nothing shows that it is missing. That makes the verdict unknown. */
     private void unseen(int row) {
-        Optional<PartitionFinalRead> read = fates.finalReadAfter(row);
+        Optional<PartitionFinalRead> read = fates.absences().finalReadAfter(row);
         if (read.isPresent()) {
             heldBack(row, read.get());
         } else if (records.acked(row) && partition.history().wasDeletedOnRequest(partition.number())) {
@@ -139,7 +139,7 @@ public final class MissingRecords {
         if (hanging.isEmpty() || !ruling.isForbidden()) {
             report.add(anomaly(
                     AnomalyKind.UNSEEN,
-                    ruling.isPermitted() ? ruling : new Note(fates.pending(row, read)),
+                    ruling.isPermitted() ? ruling : new Note(fates.absences().pending(row, read)),
                     row,
                     () -> "the final read ended before it at " + read.targetOffset(),
                     read.responseEvent()));

@@ -71,7 +71,7 @@ final class OffsetConflicts {
         if (hasOffsets) {
             report.compared(Guarantee.CONSISTENT_READS, withSend + withRead, "record");
         }
-        if (hasOffsets || partition.history().groups().all().isEmpty()) {
+        if (hasOffsets || partition.history().groups().isEmpty()) {
             report.compared(Guarantee.NO_DUPLICATES, withSend, "record");
         } else {
             report.untested(Guarantee.NO_DUPLICATES, "the reads of groups", "the history has reads without offsets");

@@ -15,6 +15,7 @@ import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public final class SendOrder {
     private final PartitionCheck partition;
     private final Records records;
     private final Report report;
+    private final BitSet misplacedRows = new BitSet(0);
     private @Nullable RisingOffsets endOffsets;
 
     private SendOrder(PartitionCheck partition, Report report) {
@@ -215,8 +217,8 @@ public final class SendOrder {
 
     private void misplaced(int row, Anomaly anomaly) {
         AnomalyClass anomalyClass = anomaly.ruling().anomalyClass();
-        boolean repeated = partition.newlyReported().misplaced(row) && anomalyClass == AnomalyClass.ALLOWED;
-        partition.newlyReported().addMisplaced(row);
+        boolean repeated = misplacedRows.get(row) && anomalyClass == AnomalyClass.ALLOWED;
+        misplacedRows.set(row);
         partition.newlyReported().add(row, anomalyClass);
         if (!repeated) {
             report.add(anomaly);
@@ -273,7 +275,7 @@ public final class SendOrder {
                 other -> records.sent(other)
                         && !records.failed(other)
                         && !partition.reportedRecords().missing(other)
-                        && !partition.newlyReported().misplaced(other)
+                        && !misplacedRows.get(other)
                         && !records.conflicting(other)
                         && !records.duplicated(other)
                         && records.invoked(other) != records.invoked(row));

@@ -97,6 +97,6 @@ final class NodeExits {
     }
 
     private static boolean endedBefore(RecordedFault fault, long event) {
-        return fault.endIndex().orElse(Long.MAX_VALUE) < event;
+        return fault.endEventOrNever() < event;
     }
 }

@@ -16,8 +16,7 @@ import java.util.Map;
  *
  * <ul>
  *   <li>A missing record was <em>lost</em> unless the cleanup policy deleted it. A deleted record still proves order.
- *   <li>A <em>misplaced</em> record, whose offset contradicts the send order, creates no dependency edge.
- *   <li>A record that was <em>read early</em>, before its transaction requested the commit, creates none either.
+ *   <li>A record that was <em>read early</em>, before its transaction requested the commit, creates no dependency edge.
  *   <li>A record that a group illegally <em>skipped</em> is not also reported as lost processing.
  * </ul>
  */
@@ -25,7 +24,7 @@ public final class ReportedRecords {
     private final BitSet violations = new BitSet(0);
     private final BitSet missing = new BitSet(0);
     private final BitSet deleted = new BitSet(0);
-    private final BitSet misplaced = new BitSet(0);
+
     private final BitSet readEarly = new BitSet(0);
     private final Map<GroupProgress, OffsetRanges> skipped = new HashMap<>(0);
 
@@ -49,10 +48,6 @@ public final class ReportedRecords {
         }
     }
 
-    public boolean misplaced(int row) {
-        return misplaced.get(row);
-    }
-
     public boolean readEarly(int row) {
         return readEarly.get(row);
     }
@@ -69,10 +64,6 @@ public final class ReportedRecords {
         }
     }
 
-    public void addMisplaced(int row) {
-        misplaced.set(row);
-    }
-
     public void addReadEarly(int row) {
         readEarly.set(row);
     }
@@ -87,7 +78,7 @@ public final class ReportedRecords {
         violations.or(more.violations);
         missing.or(more.missing);
         deleted.or(more.deleted);
-        misplaced.or(more.misplaced);
+
         readEarly.or(more.readEarly);
         skipped.putAll(more.skipped); // only one checker reports groups
     }

@@ -13,13 +13,12 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.OpenOperation;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Adds the commits, acknowledgements and consumed ranges of groups to the indexes of the partitions. */
-public final class Groups {
+final class Groups {
     private final IntFunction<PartitionIndex> partitions;
     private final Consumers consumers;
     private Assignment assignment = Assignment.ASSIGN;
@@ -170,9 +169,5 @@ public final class Groups {
             progress.polls().polled(event.process(), from, event.index());
             progress.consumptions().add(new Consumption(from, to, transaction, false));
         }
-    }
-
-    public Collection<ObservedGroup> all() {
-        return consumers.groups();
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.histories.check.index;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.position.Consumers;
+import io.sunder.histories.check.position.ObservedGroup;
 import io.sunder.histories.check.position.PositionTracker;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
@@ -32,6 +33,7 @@ import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.ValueIds;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -445,8 +447,8 @@ public final class HistoryIndex implements HistoryVisitor {
     }
 
     /** Returns the consumer groups and share groups. */
-    public Groups groups() {
-        return groups;
+    public Collection<ObservedGroup> groups() {
+        return consumers.groups();
     }
 
     /** Returns whether a replica's log of the named partition was read from offset 0 between two events. */
@@ -518,7 +520,7 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** Returns whether the history ends with a healed and recovered cluster, and omits no operation. */
     public boolean requiresProgress() {
-        return header.map(found -> found.expectations().complete()).orElse(true)
+        return expectations().complete()
                 && faults().notes().recoveryProblems().isEmpty()
                 && cluster.recovery()
                         .map(ClusterTimeline.Recovery::report)

@@ -202,9 +202,7 @@ final class RunFacts {
         return expireEarly
                 || history.cluster().nodes().faults().stream()
                         .filter(fault -> fault.beginIndex() <= event)
-                        .anyMatch(fault -> fault.effects().any(Effect.CLOCK_SKEW)
-                                || fault.effects().any(Effect.DATA_LOSS)
-                                || fault.effects().any(Effect.CORRUPTION));
+                        .anyMatch(fault -> fault.effects().any(Effect.CLOCK_SKEW, Effect.DATA_LOSS, Effect.CORRUPTION));
     }
 
     /** Returns the highest high watermark that the history's reads of a replica returned between two events, or 0. */

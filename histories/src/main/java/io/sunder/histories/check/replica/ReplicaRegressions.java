@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -56,30 +57,22 @@ public final class ReplicaRegressions {
         Ruling truncated = losses.ofOutdatedReplica(
                 drop.replica(), drop.previous() - 1, drop.previousRequestEvent(), drop.event());
         Ruling lag = losses.ofLaggingHighWatermark(drop.replica(), drop.previous(), drop.previousEvent(), drop.event());
-        AnomalyKind kind = AnomalyKind.HIGH_WATERMARK_REGRESSION;
-        if (!truncated.isPermitted() && lag.isPermitted()) {
-            report.add(dropped(kind, new Note(lag.clause()), partition, drop));
-        } else {
-            report.add(dropped(kind, truncated.or(lag::asNormal), partition, drop));
-        }
-    }
-
-    private static Anomaly dropped(
-            AnomalyKind kind, Judgement ruling, PartitionCheck partition, HighWatermarkDrop drop) {
-        return partition
+        Judgement ruling =
+                !truncated.isPermitted() && lag.isPermitted() ? new Note(lag.clause()) : truncated.or(lag::asNormal);
+        Supplier<String> text =
+                () -> "replica " + drop.replica() + " of " + partition.name() + " reported high watermark "
+                        + drop.previous() + " (" + partition.at(drop.previousEvent()) + ") and then "
+                        + drop.highWatermark() + " (" + partition.at(drop.event()) + ") without having been restarted";
+        report.add(partition
                 .anomaly(
-                        kind,
+                        AnomalyKind.HIGH_WATERMARK_REGRESSION,
                         ruling,
                         drop.highWatermark(),
                         Records.NONE,
-                        () -> "replica " + drop.replica() + " of " + partition.name() + " reported high watermark "
-                                + drop.previous()
-                                + " ("
-                                + partition.at(drop.previousEvent()) + ") and then " + drop.highWatermark() + " ("
-                                + partition.at(drop.event()) + ") without having been restarted",
+                        text,
                         drop.previousEvent(),
                         drop.event())
-                .upTo(drop.previous() - 1);
+                .upTo(drop.previous() - 1));
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,13 +112,6 @@ public final class NodeTimeline {
     public boolean wasStopped(int node, long fromEvent, long toEvent) {
         return outages(node)
                 .anyMatch(outage -> outage.certainFromEvent < fromEvent && toEvent < outage.certainUntilEvent);
-    }
-
-    /** Returns the events at which the result of {@link #wasStopped} for a node can change. */
-    public LongStream stopAndResumeEvents(int node) {
-        return outages(node)
-                .filter(outage -> outage.certainFromEvent < outage.certainUntilEvent)
-                .flatMapToLong(outage -> LongStream.of(outage.certainFromEvent + 1, outage.certainUntilEvent));
     }
 
     /**
