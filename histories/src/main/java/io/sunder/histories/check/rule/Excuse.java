@@ -30,10 +30,10 @@ public sealed interface Excuse {
     }
 
     /** The observation is legal only if something happened that the history neither shows nor rules out. */
-    record MissingEvidence(String what) implements Excuse {
+    record Undecided(String missingEvidence) implements Excuse {
         @Override
         public String describe() {
-            return what;
+            return missingEvidence;
         }
     }
 
@@ -59,29 +59,20 @@ public sealed interface Excuse {
         }
     }
 
-    /** A fault that was injected, and what it permits here. */
-    record InjectedFault(RecordedFault fault, String effect) implements Permission {
-        @Override
-        public String grounds() {
-            return fault.kind();
+    /**
+     * A fault that was injected.
+     *
+     * @param grounds what the fault did, by default its kind
+     * @param effect what that permits here
+     */
+    record InjectedFault(RecordedFault fault, String grounds, String effect) implements Permission {
+        public InjectedFault(RecordedFault fault, String effect) {
+            this(fault, fault.kind(), effect);
         }
 
         @Override
         public String describe() {
-            return grounds() + ": " + effect;
-        }
-    }
-
-    /** A fault that requested an unclean election, as an administrator can whatever the topic's settings are. */
-    record ElectionRequest(RecordedFault fault, String effect) implements Permission {
-        @Override
-        public String grounds() {
-            return "an unclean election was requested";
-        }
-
-        @Override
-        public String describe() {
-            return grounds() + ": " + effect;
+            return grounds + ": " + effect;
         }
     }
 

@@ -1,7 +1,7 @@
 package io.sunder.histories.check.rule;
 
 import io.sunder.histories.check.index.HistoryIndex;
-import io.sunder.histories.check.rule.Excuse.ElectionRequest;
+import io.sunder.histories.check.rule.Excuse.InjectedFault;
 import io.sunder.histories.check.rule.Excuse.LostCopies;
 import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.check.rule.Excuse.Setting;
@@ -177,7 +177,8 @@ public final class LossyElections {
                 : requests()
                         .filter(request -> isResultOf(request, election))
                         .findFirst()
-                        .map(request -> new ElectionRequest(request, election.describe()));
+                        .map(request ->
+                                new InjectedFault(request, "an unclean election was requested", election.describe()));
         if (!mayBeUnclean(election) || permission.isEmpty()) {
             return Ruling.FORBIDDEN;
         }

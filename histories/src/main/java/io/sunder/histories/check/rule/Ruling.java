@@ -1,7 +1,7 @@
 package io.sunder.histories.check.rule;
 
-import io.sunder.histories.check.rule.Excuse.MissingEvidence;
 import io.sunder.histories.check.rule.Excuse.Permission;
+import io.sunder.histories.check.rule.Excuse.Undecided;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
 import java.util.Iterator;
@@ -35,7 +35,7 @@ public record Ruling(Optional<Excuse> excuse, Role role) implements Judgement {
     }
 
     public static Ruling undecided(String missingEvidence) {
-        return new Ruling(Optional.of(new MissingEvidence(missingEvidence)), Role.BREACH);
+        return new Ruling(Optional.of(new Undecided(missingEvidence)), Role.BREACH);
     }
 
     /** Returns the permission if the condition holds, and otherwise {@link #FORBIDDEN}. */
