@@ -146,7 +146,7 @@ public record Anomaly(
     }
 
     /** Returns a copy whose faulty step has a mechanism, and whose text ends with a clause about it. */
-    public Anomaly by(Mechanism mechanism, String clause) {
+    public Anomaly withMechanism(Mechanism mechanism, String clause) {
         Optional<FaultyStep> explained = step.map(faulty ->
                 new FaultyStep(faulty.sequence(), faulty.timeNanos(), faulty.messages(), Optional.of(mechanism)));
         Supplier<String> longer = () -> text.get() + clause;

@@ -82,10 +82,16 @@ final class GroupMoves implements PositionSteps {
 
     /** Stores a change of position if it may be an anomaly; see {@link Move} for the parameters. */
     private void moved(
-            TrackedConsumer member, ConsumerPosition at, long from, long to, long event, boolean may, boolean again) {
+            TrackedConsumer member,
+            ConsumerPosition at,
+            long from,
+            long to,
+            long event,
+            boolean mayRebalance,
+            boolean again) {
         GroupProgress progress = progress(member, at);
         boolean hasPosition = from != Records.NONE;
-        boolean movable = hasPosition && may;
+        boolean movable = hasPosition && mayRebalance;
         Optional<Commits.Floor> committed = member.seekEvent() != Records.NONE && !hasPosition
                 ? Optional.empty()
                 : progress.commits().floorSince(at.offsetFetchAfter());
@@ -122,7 +128,7 @@ final class GroupMoves implements PositionSteps {
             return;
         }
         GroupProgress progress = progress(consumer, at);
-        if (consumer.shares()) {
+        if (consumer.inShareGroup()) {
             SharePoll last = sharePolls.getOrDefault(at, new SharePoll(0, at.offsetFetchAfter(), poll.time()));
             // A poll that continues forwards may return the rest of an earlier response.
             long fetchedAfter = poll.groupLowestOffset(group) < at.next() ? last.invokeEvent : last.fetchedAfter;

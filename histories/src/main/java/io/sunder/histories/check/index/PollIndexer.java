@@ -74,10 +74,10 @@ final class PollIndexer implements PositionSteps {
             } else {
                 rows[i] = records.read(offset, poll.recordValue(i), poll.index(), reading.lastRow + 1);
                 reading.lastRow = rows[i];
-                if (highest == Event.UNKNOWN_OFFSET && !consumer.shares()) {
+                if (highest == Event.UNKNOWN_OFFSET && !consumer.inShareGroup()) {
                     count(consumer, at, reading, offset, poll);
                 }
-                if (rows[i] < reading.olderRows && !consumer.shares()) {
+                if (rows[i] < reading.olderRows && !consumer.inShareGroup()) {
                     records.fetchedAfter(rows[i], consumer.fetchedAfterEvent(poll.index()));
                 }
                 highest = Math.max(highest, offset);
@@ -117,7 +117,7 @@ final class PollIndexer implements PositionSteps {
         int row = index.records().readWithoutOffset(poll.recordValue(i), poll.index());
         boolean member = consumer.group().isPresent();
         IntOpenHashSet seen = reading(at).withoutOffsets;
-        if (!consumer.shares() && (poll.type() == EventType.OK ? !seen.add(row) : seen.contains(row))) {
+        if (!consumer.inShareGroup() && (poll.type() == EventType.OK ? !seen.add(row) : seen.contains(row))) {
             index.readTwice().add(new PartitionIndex.ReadTwice(consumer.process(), row, poll.index(), member));
         }
         if (!member && (!at.isAssigned() || at.seekEvent() != Records.NONE)) {

@@ -215,7 +215,7 @@ final class CommitInvariants {
                 .at(commonOffset, claim.offset - 1);
         // The leader goes on to commit everything that the stale fetch covers.
         return Optional.of(stale.map(own -> broken.at(commonOffset, own.acknowledgedOffset(member) - 1)
-                        .by(
+                        .withMechanism(
                                 Mechanism.MISSED_EPOCH,
                                 "; the leader had missed epoch " + (own.lastEpoch() + 1)
                                         + " and relied on a fetch of epoch " + own.lastEpoch()))
@@ -300,7 +300,7 @@ final class CommitInvariants {
                                 commit.sequence(),
                                 leadership.election().sequence())
                         .at(endOffset, commit.offset() - 1)
-                        .by(
+                        .withMechanism(
                                 leadership.permittedOffset() >= commit.offset()
                                         ? Mechanism.HIGH_WATERMARK_CAUGHT_UP
                                         : Mechanism.HIGH_WATERMARK_STILL_BEHIND,

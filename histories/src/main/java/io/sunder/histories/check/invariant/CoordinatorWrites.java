@@ -58,7 +58,8 @@ final class CoordinatorWrites {
         }
         return commits.ofPossibleLeaderships(own.leader(), request, claim)
                 .map(broken -> own.hasEnded()
-                        ? broken.by(Mechanism.ACKNOWLEDGED_AS_FOLLOWER, "; it had become a follower in between")
+                        ? broken.withMechanism(
+                                Mechanism.ACKNOWLEDGED_AS_FOLLOWER, "; it had become a follower in between")
                         : broken);
     }
 

@@ -128,7 +128,7 @@ final class LogInvariants {
         // In the epoch of such a response, the records that it removes were not committed yet.
         return instruction
                 .filter(response -> response.leaderEpoch() < held.leadership().firstEpoch())
-                .map(response -> broken.by(
+                .map(response -> broken.withMechanism(
                         Mechanism.STALE_DIVERGENCE,
                         ": it applied a Fetch response of leader epoch " + response.leaderEpoch() + " in epoch "
                                 + epoch))

@@ -57,7 +57,7 @@ final class PartitionViolations {
                 (long) leadership.firstEpoch(),
                 (epoch, low) -> requestSequence > low.step().orElseThrow().sequence()
                                 && offset <= low.offsets().orElseThrow().last()
-                        ? low.by(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
+                        ? low.withMechanism(Mechanism.HIGH_WATERMARK_STILL_BEHIND, "")
                         : low);
     }
 

@@ -53,7 +53,7 @@ final class Assignments {
         consumer.group = Optional.empty();
         consumer.assigned = true;
         consumer.subscribed = event.kind() == OperationKind.SUBSCRIBE;
-        consumer.shares = false;
+        consumer.inShareGroup = false;
         consumer.seekEvent = seeks ? event.index() : EventIndex.NONE;
         consumer.emptySince = EventIndex.NONE;
         for (int i = 0; i < event.partitionCount() && !consumer.subscribed; i++) {
@@ -92,7 +92,7 @@ final class Assignments {
         group.hadSeveralMembers |= group.members > 1;
         group.changedAt = event.index();
         consumer.group = Optional.of(group);
-        consumer.shares = assignment == Assignment.SHARE;
+        consumer.inShareGroup = assignment == Assignment.SHARE;
         consumer.joinEvent = invokeEvent;
         consumer.confirmedEvent = invokeEvent;
         return group;

@@ -136,7 +136,7 @@ public final class PositionTracker implements HistoryVisitor {
             assignments.start(consumer, at.cursor, Event.UNKNOWN_OFFSET, Math.min(subscribed, poll.index()));
         }
         long lowest = poll.groupLowestOffset(group);
-        if (lowest != Event.UNKNOWN_OFFSET && !consumer.shares) {
+        if (lowest != Event.UNKNOWN_OFFSET && !consumer.inShareGroup) {
             continued(consumer, at, lowest, poll);
         }
         for (int i = 0; i < receivers.size(); i++) {
@@ -146,7 +146,7 @@ public final class PositionTracker implements HistoryVisitor {
             advance(consumer, at, poll, group);
             at.offsetFetchAfter = Math.max(at.offsetFetchAfter, invokeEvent);
         }
-        at.cursor.delivered(poll.groupLastOffset(group), !consumer.shares);
+        at.cursor.delivered(poll.groupLastOffset(group), !consumer.inShareGroup);
     }
 
     /** Settles the position from which a poll continues, and notes where the client may return if this one aborts. */
@@ -236,7 +236,8 @@ public final class PositionTracker implements HistoryVisitor {
             }
             boolean fresh = at.pollEvent == EventIndex.NONE;
             boolean back = at.hasPassed(offset);
-            if ((back || (offset - 1 > passed && (!fresh || at.seekEvent != EventIndex.NONE))) && !consumer.shares) {
+            if ((back || (offset - 1 > passed && (!fresh || at.seekEvent != EventIndex.NONE)))
+                    && !consumer.inShareGroup) {
                 long fromEvent = fresh ? at.seekEvent : member ? at.pollEvent : at.event;
                 Jump jump = new Jump(back ? at.last : passed, fromEvent, offset, i, withinPoll);
                 if (withinPoll || fromEvent >= afterGapEvent) {

@@ -18,7 +18,7 @@ public final class TrackedConsumer {
     Optional<ObservedGroup> group = Optional.empty();
     boolean assigned;
     boolean subscribed;
-    boolean shares;
+    boolean inShareGroup;
     long seekEvent = EventIndex.NONE;
     long emptySince = EventIndex.NONE;
 
@@ -58,8 +58,8 @@ public final class TrackedConsumer {
     }
 
     /** Returns whether it is in a share group, where records arrive in any order. */
-    public boolean shares() {
-        return shares;
+    public boolean inShareGroup() {
+        return inShareGroup;
     }
 
     /** Returns the index of its current assignment or subscription, if that sought the beginning. */

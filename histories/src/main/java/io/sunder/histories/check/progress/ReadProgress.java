@@ -143,7 +143,8 @@ final class ReadProgress implements PositionSteps {
         partitions.apply(at.partition()).read(poll.groupLastOffset(group), poll.index());
         Poller poller = pollers.get(consumer);
         if (poller != null) {
-            progress(consumer, poller, at.partition()).delivered(poll.groupLastOffset(group), poll, !consumer.shares());
+            progress(consumer, poller, at.partition())
+                    .delivered(poll.groupLastOffset(group), poll, !consumer.inShareGroup());
         }
     }
 
