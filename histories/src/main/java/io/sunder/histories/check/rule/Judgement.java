@@ -5,7 +5,11 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Findings.Role;
 import java.util.Optional;
 
-/** What an observation means under the contract: the {@link Ruling} of a rule, or a note that needs none. */
+/**
+ * What an observation means under the contract: the {@link Ruling} of a rule, or a note that needs none.
+ *
+ * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
+ */
 public sealed interface Judgement permits Ruling, Judgement.Note {
     /** Returns the class of an anomaly with this judgement. */
     AnomalyClass anomalyClass();
