@@ -165,6 +165,10 @@ public final class DetectableDamage {
         Files.write(trace, flipped);
         tally.check(name, "trace corrupted", () -> history);
         Files.write(trace, entries);
+        Files.writeString(history, events.substring(events.indexOf('\n') + 1));
+        tally.check(name, "header removed", () -> history);
+        Files.writeString(history, events.replaceFirst("\n.*", ""));
+        tally.check(name, "first event removed", () -> history);
         Files.writeString(history, cutBetweenLines(events, 200, random));
         tally.check(name, "cut between lines", () -> history);
         List<Map.Entry<String, byte[]>> kinds =

@@ -105,7 +105,7 @@ public sealed interface NemesisEvent extends RunEvent
 
     /** The protocol trace is complete, and its content has this checksum, such as {@code crc32c:0a1b2c3d}. */
     record TraceCompleted(String checksum) implements NemesisEvent {
-        static final String F = "trace";
+        public static final String F = "trace";
 
         @Override
         public String f() {

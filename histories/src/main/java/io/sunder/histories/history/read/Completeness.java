@@ -9,36 +9,47 @@ import java.util.Optional;
 
 /**
  * Finds the events that a history lacks: those between its indexes, and those after its last line. They may be the ones
- * that show or explain an anomaly.
+ * that show or explain an anomaly. It also finds that a header was removed, which had the contract and the limits.
  */
 final class Completeness {
+    private boolean hasHeader;
+    private boolean recorded;
+    private boolean lacksHeader;
     private boolean slice;
     private boolean awaitsEnd;
     private long missingEvents;
     private long firstMissingEvent;
 
     void header(HistoryHeader header) {
+        hasHeader = true;
+        recorded = header.started().isPresent() && header.provenance().isPresent();
         slice = !header.expectations().complete();
         awaitsEnd = header.expectations().end();
     }
 
-    /** Processes an event; {@code previousEvent} is -1 for the first one, whose index may be 0 or 1. */
+    /** Processes an event; {@code previousEvent} is -1 for the first one, whose index other tools may give as 1. */
     void event(Event event, long previousEvent) {
         slice |= event.inSlice;
         long skipped = event.index() - previousEvent - 1;
-        event.followsGap = skipped > 0 && event.index() > 1 && !slice;
+        event.followsGap = skipped > 0 && (event.index() > 1 || recorded) && !slice;
         if (event.followsGap) {
             firstMissingEvent = missingEvents == 0 ? previousEvent + 1 : firstMissingEvent;
             missingEvents += skipped;
         }
-        if (event.process() == Event.NEMESIS && event.f().equals(NemesisEvent.END.f())) {
-            awaitsEnd = false;
+        if (event.process() == Event.NEMESIS) {
+            boolean end = event.f().equals(NemesisEvent.END.f());
+            awaitsEnd &= !end;
+            lacksHeader |= !hasHeader && (end || event.f().equals(NemesisEvent.TraceCompleted.F));
         }
     }
 
     /** Returns what is missing, given the evidence that the file is truncated. */
     List<MissingEvidence> missing(Optional<String> truncation) {
         List<MissingEvidence> missing = new ArrayList<>();
+        if (lacksHeader) {
+            missing.add(MissingEvidence.of(
+                    "the contract and the limits", "the history has no header, although Sunder has written its end"));
+        }
         truncation
                 .or(() -> Optional.of("its header declares the event " + NemesisEvent.END.f() + ", which is absent")
                         .filter(why -> awaitsEnd && !slice))

@@ -78,6 +78,14 @@ class MissingPartsTest {
         assertEquals(List.of(), missing(plain(events(1, 2, 3))));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"end-of-history", "trace"})
+    void theEventsThatEndARunShowThatItHadAHeader(String f) throws Exception {
+        String events = events(0) + events(1).replace("\"x\"", '"' + f + '"');
+        assertEquals(List.of(), missing(plain(HEADER + events)));
+        assertEquals(1, missing(plain(events)).size());
+    }
+
     @Test
     void aSliceHasGapsOnPurpose() throws Exception {
         assertEquals(List.of(), missing(plain(HEADER.replace("}", ",\"slice\":{}}") + events(3, 9))));
