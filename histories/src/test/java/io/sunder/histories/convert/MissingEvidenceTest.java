@@ -20,6 +20,7 @@ import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,6 +78,16 @@ class MissingEvidenceTest {
                         .unknown())
                 .map(UnknownReason::kind)
                 .containsExactly(UnknownReason.Kind.REQUIREMENT_NOT_CHECKED);
+    }
+
+    @Test
+    void anExportOmitsTheRowThatIsCut() throws IOException {
+        StringWriter copy = new StringWriter();
+        HistoryExport.export(HistorySource.of(torn("lost-write.jsonl")), HistoryExport.ExportFormat.JSONL, copy);
+
+        Verdict verdict = Histories.check(Files.writeString(folder.resolve("copy.jsonl"), copy.toString()));
+        assertThat(verdict.outcome()).isEqualTo(Outcome.INVALID);
+        assertThat(verdict.unknown()).map(UnknownReason::kind).contains(UnknownReason.Kind.EVIDENCE_MISSING);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.sunder.histories.convert.merge;
 
 import java.io.FilterWriter;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import tools.jackson.core.JsonGenerator;
@@ -32,11 +33,13 @@ public final class RowWriter extends FilterWriter {
         return JSON.writeValueAsString(tree);
     }
 
-    /** Writes the row at whose START_OBJECT the parser is positioned. */
+    /** Writes the row at whose START_OBJECT the parser is positioned, or nothing if that row is cut. */
     public void row(JsonParser row) {
-        try (JsonGenerator json = JSON.createGenerator(this)) {
+        StringWriter whole = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(whole)) {
             json.copyCurrentStructureExact(row);
         }
+        write(whole.toString());
         write('\n');
     }
 
