@@ -97,6 +97,31 @@ class JepsenClientTest {
     }
 
     @Test
+    void anUnreadRecordOfATransactionThatMustHaveCommittedIsUnseen() throws IOException {
+        operation(1, "send", "[:send 0 10]", "[:send 0 [0 10]]", "");
+        event(0, "invoke", "txn", "[:send 0 11] [:send 1 20]", "");
+        event(0, "info", "txn", "[:send 0 [1 11]] [:send 1 [0 20]]", "");
+        operation(2, "assign", "0 1", "0 1", ", :seek-to-beginning? true");
+        operation(2, "poll", "[:poll]", "[:poll {0 [[0 10] [1 11]]}]", "");
+        expect("unknown unseen/note");
+        operation(2, "poll", "[:poll]", "[:poll {1 [[0 20]]}]", "");
+        expect("valid");
+    }
+
+    /** In a test with transactions, the commit of a single send may time out after the broker has given its offset. */
+    @Test
+    void theOffsetOfASingleSendCountsOnceItsRecordIsRead() throws IOException {
+        event(0, "invoke", "send", "[:send 0 10]", "");
+        event(0, "info", "send", "[:send 0 [0 10]]", "");
+        operation(1, "send", "[:send 0 11]", "[:send 0 [1 11]]", "");
+        operation(2, "assign", "0", "0", ", :seek-to-beginning? true");
+        operation(2, "poll", "[:poll]", "[:poll {0 [[1 11]]}]", "");
+        expect("valid");
+        operation(2, "poll", "[:poll]", "[:poll {0 [[2 10]]}]", "");
+        expect("invalid duplicate/violation");
+    }
+
+    @Test
     void aSendOfSeveralRecordsIsATransactionOnlyForJepsensClient() throws IOException {
         event(0, "invoke", "send", "[:send 0 10] [:send 1 20]", "");
         event(0, "info", "send", "[:send 0 [0 10]] [:send 1 [0 20]]", "");

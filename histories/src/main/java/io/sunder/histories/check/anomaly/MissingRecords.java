@@ -111,15 +111,17 @@ public final class MissingRecords {
     /** Reports an unread record of which nothing shows that it is missing. That makes the verdict unknown. */
     private void unseen(int row) {
         Optional<PartitionFinalRead> read = fates.absences().finalReadAfter(row);
+        boolean deleted = partition.history().wasDeletedOnRequest(partition.number());
+        boolean settled = partition.history().visibleTransactions().provesCommit(records.operation(row));
         if (read.isPresent()) {
             heldBack(row, read.get());
-        } else if (records.acked(row) && partition.history().wasDeletedOnRequest(partition.number())) {
+        } else if (records.acked(row) && deleted) {
             Ruling requested = RequestedDeletions.ofTopic(
                             partition.evidence(), EventIndex.NEVER, "the topic was deleted on request")
                     .asNormal();
             Supplier<String> detail = () -> "no consumer read it before its topic was deleted";
             report.add(anomaly(AnomalyKind.LEGAL_LOSS, requested, row, detail, Records.NONE));
-        } else if (records.acked(row)) {
+        } else if (records.acked(row) || (settled && !deleted)) {
             Supplier<String> detail = () -> "no consumer read it or read past it";
             report.add(anomaly(AnomalyKind.UNSEEN, new Note(Optional.empty()), row, detail, Records.NONE));
         }

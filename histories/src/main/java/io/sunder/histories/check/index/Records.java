@@ -234,12 +234,12 @@ public final class Records {
         claimed.put(row, offset);
     }
 
-    /** Places the records of the selected transactions at the offsets that their sends received. */
+    /** Places the records of the selected transactions, and others that were read, at the offsets of their sends. */
     void acknowledgeClaims(IntPredicate committed) {
         claimed.keySet()
                 .intStream()
                 .sorted()
-                .filter(row -> committed.test(operation(row)))
+                .filter(row -> inTransaction(row) ? committed.test(operation(row)) : wasRead(row))
                 .forEach(row -> set(
                         occurrence(row, claimed.get(row), Math.max(completed(row), firstRead(row))),
                         ACKED_WITH_OFFSET));

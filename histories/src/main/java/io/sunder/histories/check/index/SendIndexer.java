@@ -91,9 +91,9 @@ final class SendIndexer {
         }
     }
 
-    /** Stores the offset that an aborted transaction, or one with an unknown outcome, reports for a record. */
+    /** Stores the offset that an aborted transaction, or an operation with an unknown outcome, reports for a record. */
     private static void claimed(Records records, int row, Event event, int note, OpenOperation operation) {
-        boolean hasOffset = records.inTransaction(row)
+        boolean hasOffset = (records.inTransaction(row) || event.type() == EventType.INFO)
                 && note < event.sends()
                 && event.sendOffset(note) != Event.UNKNOWN_OFFSET
                 && event.sendPartition(note) == operation.partition(note)
