@@ -48,7 +48,11 @@ record ChosenFinding(Verdict verdict, Finding finding) {
                                 choice.notFoundMessage(where, checked.matches().size()))
                         .orElse(where
                                 + " has no violation, loss or duplicate; select a finding with --anomaly, or a record with"
-                                + " --partition and --offset, --value or --event")));
+                                + " --partition and --offset, --value or --event"
+                                + verdict.unknownMessages().stream()
+                                        .findFirst()
+                                        .map("; its verdict is unknown: "::concat)
+                                        .orElse(""))));
     }
 
     /** One loss has several kinds of findings, for records that were read and others. The most frequent is typical. */
