@@ -4,6 +4,7 @@ import static io.sunder.histories.convert.DumpText.dump;
 import static io.sunder.histories.convert.ImportRun.console;
 import static io.sunder.histories.convert.ImportRun.kcat;
 import static io.sunder.histories.convert.ImportRun.producer;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,29 @@ class DumpEvidenceTest {
     }
 
     @Test
+    void aDumpThatEndsBeforeWhatWasReadIsIncomplete() throws IOException {
+        String read = console("0=v0", "1=v1", "2=v2");
+
+        assertEquals("valid", run(dump().plain(0, 1, 2), read).result());
+        assertThat(run(dump().plain(0, 1), read).verdict().unknownMessages())
+                .singleElement()
+                .asString()
+                .contains("end at offset 2, but a consumer has reached offset 3");
+    }
+
+    @Test
+    void aClientVouchesOnlyForTheDumpOfItsOwnPartition() throws IOException {
+        String other = dump().plain(0, 1).toString().replace("-0/", "-1/");
+
+        assertThat(run(dump().plain(0, 1), other, console("0=v0", "1=v1"))
+                        .verdict()
+                        .unknownMessages())
+                .singleElement()
+                .asString()
+                .contains("no other replica and no client");
+    }
+
+    @Test
     void passingACommittedRecordIsASkip() throws IOException {
         DumpText log = dump().plain(0).transactional(1, 4, "t").commit(2, 4).plain(3);
 
@@ -89,13 +113,12 @@ class DumpEvidenceTest {
     }
 
     @Test
-    void aConsumerMayReadOnlyAPartOfTheDumpOrMoreThanIt() throws IOException {
+    void aConsumerMayReadOnlyAPartOfTheDumpOrBeginBeforeIt() throws IOException {
         assertEquals(
                 "valid", run(dump().plain(0, 1, 2, 3), console("1=v1", "2=v2")).result());
         assertEquals(
                 "valid",
-                run(dump("/d/stock-0", 2).plain(2), console("1=v1", "2=v2", "3=v3"))
-                        .result());
+                run(dump("/d/stock-0", 2).plain(2), console("1=v1", "2=v2")).result());
     }
 
     @Test
@@ -112,7 +135,7 @@ class DumpEvidenceTest {
         String both = dump().transactional(0, 4, "x").abort(1, 4).toString()
                 + dump("/var/kafka/stock-1", 0).transactional(0, 4, "y").commit(1, 4);
 
-        assertEquals("valid", run(both, kcat(1, 0, "", "y")).result());
+        assertEquals(List.of(), run(both, kcat(1, 0, "", "y")).verdict().findings());
         assertEquals("invalid, 1 G1a", run(both, kcat(0, 0, "", "x")).result());
     }
 

@@ -39,11 +39,22 @@ public final class DumpEvents {
         if (index.hasClientRecords()) {
             events.consumers();
         }
-        if (!dumps.hasComparedOffsets() && !index.comparesDumpsWithClients()) {
+        if (!dumps.hasComparedOffsets() && !index.comparesWithClients(dumps.name())) {
             index.missing(MissingEvidence.of(
                     "the dumps",
                     "no other replica and no client has an offset of " + dumps.name()
                             + ", so nothing shows that its dump is complete; a dump's directory names its partition"));
+        }
+        long endOffset = dumps.replicas().values().stream()
+                .mapToLong(DumpedReplica::endOffset)
+                .max()
+                .orElseThrow();
+        long consumed = index.consumedEndOffset(dumps.name());
+        if (endOffset < consumed) {
+            index.missing(MissingEvidence.of(
+                    "the end of " + dumps.name(),
+                    "its dumps end at offset " + endOffset + ", but a consumer has reached offset " + consumed
+                            + ", so they are incomplete or the records in between are lost"));
         }
     }
 

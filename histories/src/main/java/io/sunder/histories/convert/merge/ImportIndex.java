@@ -43,6 +43,7 @@ public final class ImportIndex implements ImportListener {
     private final List<Reads> logs = new ArrayList<>();
     private final Set<String> partitions = new TreeSet<>();
     private final Set<String> ofClients = new TreeSet<>();
+    private final Map<String, Long> consumedEndOffsets = new HashMap<>();
     private final Set<String> topics = new TreeSet<>();
     private final ObjectNode contractFields = JsonNodeFactory.instance.objectNode();
     private final ImportNotes notes = new ImportNotes();
@@ -273,9 +274,14 @@ public final class ImportIndex implements ImportListener {
         return hasClientRecords;
     }
 
-    /** Returns whether clients have logged records of a dumped partition, or have listed values of any partition. */
-    boolean comparesDumpsWithClients() {
-        return hasClientRecords && (ofClients.isEmpty() || ofClients.stream().anyMatch(dumps::containsKey));
+    /** Returns whether clients have logged records of a partition, or have listed values of any partition. */
+    boolean comparesWithClients(String partition) {
+        return hasClientRecords && (ofClients.isEmpty() || ofClients.contains(partition));
+    }
+
+    /** Returns the offset after the last one that a consumer has read or reached in a partition, or 0. */
+    long consumedEndOffset(String partition) {
+        return consumedEndOffsets.getOrDefault(partition, 0L);
     }
 
     public LoggedSends sends() {
@@ -385,6 +391,7 @@ public final class ImportIndex implements ImportListener {
         reads.all++;
         reads.repeated += again ? 1 : 0;
         rememberOffset(resolved, offset, value);
+        endOffset(partition, offset + 1);
     }
 
     @Override
@@ -395,6 +402,12 @@ public final class ImportIndex implements ImportListener {
         }
         clientPartition(partition);
         omitsValues = true;
+        endOffset(partition, last + 1);
+    }
+
+    @Override
+    public void endOffset(String partition, long endOffset) {
+        consumedEndOffsets.merge(resolveTopic(partition), endOffset, Math::max);
     }
 
     @Override
