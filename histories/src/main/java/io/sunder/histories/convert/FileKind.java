@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** What a file contains after decompression, whatever its name. */
 public enum FileKind {
@@ -22,6 +23,9 @@ public enum FileKind {
 
     private static final int TAR_MAGIC_POSITION = 257;
 
+    /** The start of Sunder's other files, such as verdicts and traces. */
+    private static final Pattern OTHER_OUTPUT = Pattern.compile("\\{\\s*\"format\"\\s*:\\s*\"sunder-(?!history)");
+
     /** Detects the kind of a file. {@code fromStart} must return a source that reads it from its first byte. */
     public static FileKind of(Supplier<HistorySource> fromStart) {
         try {
@@ -33,6 +37,8 @@ public enum FileKind {
                 return ZIP;
             } else if (start.startsWith("ustar", TAR_MAGIC_POSITION) && start.indexOf('\0') >= 0) {
                 return TAR;
+            } else if (OTHER_OUTPUT.matcher(start).lookingAt()) {
+                return UNKNOWN;
             } else if (start.startsWith("{\"format\"") || start.startsWith("{\"index\"") || start.startsWith("{:")) {
                 return HISTORY; // without loading the import formats, which would slow down every check
             }

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +126,35 @@ class HistoryInputsTest {
         sunder("report ~ci").expect(ExitCode.VALID, "20270102");
         Files.createSymbolicLink(folder.resolve("ci/latest"), newest);
         assertThat(outcomes("~ci")).containsExactly("valid");
+    }
+
+    @Test
+    void aRunDoesNotHideTheEvidenceBesideIt() throws IOException {
+        write("ci/a/history.jsonl.zst", VALID);
+        write("ci/a/sunder.log", "");
+        write("ci/a/slice.jsonl", INVALID);
+        write("ci/notes.txt", "nothing");
+        write("ci/replay.json", "{\"format\":\"sunder-replay/1\"}");
+        assertThat(outcomes("~ci")).containsExactly("valid");
+
+        write("ci/b/trace.jsonl.zst", "");
+        write("ci/incident.jsonl", INVALID);
+        archive("ci/more.tgz", Map.of("history.jsonl", INVALID));
+        assertThat(outcomes("~ci")).containsExactly("valid", "refused", "invalid", "refused");
+
+        Files.delete(folder.resolve("ci/more.tgz"));
+        write("ci/logs/1-producer.log", PRODUCER);
+        write("ci/logs/2-consumer.log", CONSUMER);
+        assertThat(outcomes("~ci")).containsExactly("valid", "refused", "invalid", "invalid");
+    }
+
+    @Test
+    void concatenatedArchivesAreRefused() throws IOException {
+        Path both = archive("a.tgz", Map.of("a/history.jsonl", VALID));
+        byte[] second = Files.readAllBytes(archive("b.tgz", Map.of("b/history.jsonl", INVALID)));
+        Files.write(both, second, StandardOpenOption.APPEND);
+
+        sunder("check ~a.tgz").expect(ExitCode.USAGE, "data after its end");
     }
 
     @Test

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.io.IOUtils;
@@ -25,6 +27,7 @@ import org.apache.commons.io.IOUtils;
  */
 final class Archive {
     private static final int MAX_FILES = 200_000;
+    private static final int MAX_PADDING_BYTES = 4 << 20;
     private static final long MAX_EXPANSION = 200;
     private static final long ALWAYS_ALLOWED_BYTES = 256L << 20;
 
@@ -69,7 +72,11 @@ final class Archive {
                     write(entry.getName(), tar);
                 }
             }
-            IOUtils.skip(content.bytes(), bytesLeft); // reads the checksum of the compressed data
+            // This also reads the checksum of the compressed data.
+            byte[] padding = content.bytes().readNBytes(MAX_PADDING_BYTES);
+            if (padding.length == MAX_PADDING_BYTES || !Arrays.equals(padding, new byte[padding.length])) {
+                throw new IOException("it has data after its end, such as another archive");
+            }
             if (!tar.ended || content.truncation().get().isPresent()) {
                 throw new IOException("it is truncated");
             }
@@ -110,7 +117,7 @@ final class Archive {
         private boolean ended;
 
         Tar(InputStream in) {
-            super(in);
+            super(in, TarConstants.DEFAULT_RCDSIZE); // so that it reads nothing after the end
         }
 
         @Override

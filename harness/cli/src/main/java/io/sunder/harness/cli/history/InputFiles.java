@@ -31,13 +31,19 @@ import org.apache.commons.io.function.Uncheck;
 import org.apache.commons.io.input.CloseShieldInputStream;
 
 /**
- * Finds the files that one argument names. A directory or an archive stands for the runs in it, or else for its files.
+ * Finds the files that one argument names. A directory or an archive stands for the runs and other evidence in it.
  * A path may continue into an archive, as in {@code nightly.zip/stale-az/20270105T061500.000Z}.
  */
 final class InputFiles {
-    /** The files that mark a run's directory, by precedence. A run whose cluster did not start has only its log. */
-    private static final List<String> RUN_FILES = List.of(
-            "history.jsonl.zst", "history.jsonl.gz", "history.jsonl", "history.edn", "history.edn.gz", "sunder.log");
+    /** The names of a run's history, by precedence. */
+    private static final List<String> HISTORIES =
+            List.of("history.jsonl.zst", "history.jsonl.gz", "history.jsonl", "history.edn", "history.edn.gz");
+
+    /** The files that mark a run even if its history is missing, as it is if the cluster did not start. */
+    private static final List<String> OTHER_RUN_FILES = List.of("sunder.log", TraceFile.NAME);
+
+    /** The logs of Sunder and Jepsen. The other files in their directories are products of the run. */
+    private static final List<String> RUN_LOGS = List.of("sunder.log", "jepsen.log", "results.edn");
 
     /** A file that was found. It is a {@link HistoryInput} by itself only if it is a history. */
     record InputFile(FileKind kind, HistoryInput input) {}
@@ -60,15 +66,19 @@ final class InputFiles {
         InputFiles files = new InputFiles(argument);
         try {
             files.add(argument, store, everyRun);
-            return files.found;
-        } catch (IOException e) {
-            String reason = IoReason.of(e);
-            Supplier<HistorySource> failure = () -> {
-                throw new HistoryException(argument, 0, "cannot be read: " + Printable.line(reason));
-            };
-            return List.of(
-                    new InputFile(FileKind.UNKNOWN, new HistoryInput(argument, Optional.empty(), failure, false)));
+        } catch (IOException | UncheckedIOException e) {
+            String reason = IoReason.of(e instanceof UncheckedIOException io ? io.getCause() : (IOException) e);
+            files.found.clear();
+            files.refuse(argument, "cannot be read: " + Printable.line(reason));
         }
+        return files.found;
+    }
+
+    private void refuse(Path file, String reason) {
+        Supplier<HistorySource> failure = () -> {
+            throw new HistoryException(file, 0, reason);
+        };
+        found.add(new InputFile(FileKind.UNKNOWN, new HistoryInput(file, Optional.empty(), failure, false)));
     }
 
     /** Returns a source that has a file, and copies a stream for that. */
@@ -159,41 +169,66 @@ final class InputFiles {
             throw Objects.requireNonNull(e.getCause());
         }
         List<Path> runs = histories(files);
-        List<Path> chosen = runs.isEmpty() ? evidence(root, files) : runs;
+        List<Path> others = evidence(root, files);
+        List<Path> chosen = runs.isEmpty()
+                ? others
+                : Stream.concat(runs.stream(), besideRuns(others)).toList();
         if (chosen.isEmpty()) {
             throw new IOException("it contains no run, history or log");
         }
         List<FileKind> kinds = chosen.stream()
-                .map(file -> FileKind.of(() -> HistorySource.of(file)))
+                .map(file -> runs.contains(file) ? FileKind.HISTORY : FileKind.of(() -> HistorySource.of(file)))
                 .toList();
         boolean oneHistory = chosen.size() == 1 || kinds.stream().allMatch(FileKind.LOG::equals);
         for (int i = 0; i < chosen.size(); i++) {
             Path file = chosen.get(i);
             Path path = shown.resolve(root.relativize(file));
+            if (kinds.get(i).isArchive()) {
+                refuse(path, "is an archive; it is read only if it is an argument of its own");
+                continue;
+            }
             add(
-                    runs.isEmpty() ? kinds.get(i) : FileKind.HISTORY,
+                    kinds.get(i),
                     HistorySource.of(file)
                             .named(path.toString(), String.valueOf(oneHistory ? file.getFileName() : path)),
-                    NextCommands.word(oneHistory ? shown : runs.isEmpty() ? path : path.resolveSibling("")));
+                    NextCommands.word(oneHistory ? shown : runs.contains(file) ? path.resolveSibling("") : path));
         }
     }
 
     /** Returns the history of each run, even if it is missing. The fault-free twin of a run is a part of that run. */
     private static List<Path> histories(List<Path> files) {
         List<RunDirectory> runs = files.stream()
-                .filter(file -> RUN_FILES.contains(String.valueOf(file.getFileName())))
+                .filter(file -> isNamed(file, HISTORIES) || isNamed(file, OTHER_RUN_FILES))
                 .map(file -> file.resolveSibling(""))
                 .distinct()
                 .map(RunDirectory::of)
                 .toList();
         return runs.stream()
                 .filter(run -> runs.stream().noneMatch(other -> run.path().startsWith(other.faultFree())))
-                .map(run -> RUN_FILES.stream()
+                .map(run -> HISTORIES.stream()
                         .map(run.path()::resolve)
-                        .filter(file -> Files.exists(file) && !file.equals(run.log()))
+                        .filter(Files::exists)
                         .findFirst()
                         .orElse(run.history()))
                 .toList();
+    }
+
+    /** Returns the recognizable histories, logs and archives that are not a part of a run. */
+    private static Stream<Path> besideRuns(List<Path> files) {
+        Set<Path> products = files.stream()
+                .filter(file -> isNamed(file, RUN_LOGS))
+                .map(file -> file.resolveSibling(""))
+                .collect(Collectors.toSet());
+        return files.stream()
+                .filter(file -> !isNamed(file, HISTORIES))
+                .filter(file ->
+                        Stream.iterate(file, Objects::nonNull, Path::getParent).noneMatch(products::contains))
+                .filter(file -> !file.toString().endsWith(".jar"))
+                .filter(file -> FileKind.of(() -> HistorySource.of(file)) != FileKind.UNKNOWN);
+    }
+
+    private static boolean isNamed(Path file, List<String> names) {
+        return names.contains(String.valueOf(file.getFileName()));
     }
 
     /** Omits hidden files, reports, and the traces of histories. Any other file could be damaged evidence. */
