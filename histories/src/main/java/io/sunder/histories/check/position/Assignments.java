@@ -76,6 +76,8 @@ final class Assignments {
 
     private void subscribe(TrackedConsumer consumer, Event event, long invokeEvent) {
         ObservedGroup group = join(consumer, event, invokeEvent);
+        group.allMembers.add(consumer.process);
+        group.hadSeveralMembers |= group.members > 1;
         group.autoCommits |= event.autoCommit();
         if (event.seekToBeginning()) {
             group.cursors.values().forEach(cursor -> end(consumer, cursor));
@@ -88,8 +90,6 @@ final class Assignments {
     private ObservedGroup join(TrackedConsumer consumer, Event event, long invokeEvent) {
         ObservedGroup group = consumers.group(event.groupName());
         group.members++;
-        group.allMembers.add(consumer.process);
-        group.hadSeveralMembers |= group.members > 1;
         group.changedAt = event.index();
         consumer.group = Optional.of(group);
         consumer.inShareGroup = assignment == Assignment.SHARE;

@@ -44,6 +44,7 @@ public final class ObservedGroup {
         return rebalancesRecorded;
     }
 
+    /** Returns whether the history records that a process has subscribed. */
     public boolean hadMember(long process) {
         return allMembers.contains(process);
     }
