@@ -67,7 +67,8 @@ final class InputFiles {
         try {
             files.add(argument, store, everyRun);
         } catch (IOException | UncheckedIOException e) {
-            String reason = IoReason.of(e instanceof UncheckedIOException io ? io.getCause() : (IOException) e);
+            String reason = IoReason.of(
+                    e instanceof UncheckedIOException io ? Objects.requireNonNull(io.getCause()) : (IOException) e);
             files.found.clear();
             files.refuse(argument, "cannot be read: " + Printable.line(reason));
         }
