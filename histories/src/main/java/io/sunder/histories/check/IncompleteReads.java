@@ -1,9 +1,9 @@
 package io.sunder.histories.check;
 
-import io.sunder.histories.check.index.FinalReads;
 import io.sunder.histories.check.index.FinalReads.PartitionFinalRead;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.position.TrackedConsumer;
 import java.util.Optional;
 
 /** Describes the reads of a partition that ended too early to show whether records were lost. */
@@ -37,36 +37,35 @@ final class IncompleteReads {
      * reader that requested the end offset counts, and only if the log keeps its records.
      */
     static Optional<String> shortReread(HistoryIndex history, int partition) {
+        String name = history.partition(partition).name();
         Optional<PartitionFinalRead> complete = history.finalRead(partition).filter(PartitionFinalRead::complete);
         long sinceEvent = complete.map(PartitionFinalRead::seekEvent).orElse(-1L);
         // If a required final read is missing, incompleteRead reports the partition as unread.
         boolean reported = complete.isEmpty() && history.requiresFinalRead();
-        boolean keepsRecords =
-                !history.mayDeleteRecords(history.partition(partition).name());
+        boolean keepsRecords = !history.mayDeleteRecords(name);
         Records records = history.partition(partition).records();
-        long deletionEvent =
-                history.faults().topicDeletionEvent(history.partition(partition).name());
-        for (FinalReads.Reread reread : history.rereads()) {
-            if (reread.startedAt() <= sinceEvent || reread.emptySince() > deletionEvent) {
+        long deletionEvent = history.faults().topicDeletionEvent(name);
+        for (TrackedConsumer reader : history.rereaders()) {
+            if (reader.seekEvent() <= sinceEvent || reader.emptySince() > deletionEvent) {
                 continue;
             }
-            long highestOffset = reread.highestOffset().applyAsLong(partition);
-            boolean readsToEnd = reread.assigned().test(partition)
-                    && history.finalReads().knowsEndOffset(reread.process(), partition);
+            long highestOffset = reader.highestOffsets().applyAsLong(partition);
+            boolean readsToEnd =
+                    reader.hasPosition(partition) && history.finalReads().knowsEndOffset(reader.process(), partition);
             boolean tried = (highestOffset >= 0 && complete.isEmpty()) || (readsToEnd && keepsRecords && !reported);
             int missed = Records.NONE;
             for (int row = 0; row < records.size() && tried && missed == Records.NONE; row++) {
                 boolean before = records.wasRead(row)
                         && records.lastRead(row) > sinceEvent
-                        && records.lastRead(row) < reread.startedAt();
+                        && records.lastRead(row) < reader.seekEvent();
                 missed = before && records.offset(row) > highestOffset ? row : Records.NONE;
             }
             if (missed != Records.NONE) {
-                return Optional.of(history.clients().consumer(reread.process()) + " read "
-                        + history.partition(partition).name()
+                return Optional.of(history.clients().consumer(reader.process()) + " read "
+                        + name
                         + " again from the beginning and received nothing"
                         + (highestOffset < 0 ? "" : " after offset " + highestOffset) + " (event "
-                        + reread.emptySince() + "), although offset " + records.offset(missed)
+                        + reader.emptySince() + "), although offset " + records.offset(missed)
                         + " had been read before");
             }
         }

@@ -279,11 +279,7 @@ public final class Explainer {
     }
 
     private static List<RecordValue> values(HistoryIndex historyIndex, Subject subject) {
-        return subject.values()
-                .longStream()
-                .mapToObj(id -> new RecordValue(
-                        historyIndex.values().text(id), historyIndex.values().isInteger(id)))
-                .toList();
+        return subject.values().longStream().mapToObj(historyIndex::value).toList();
     }
 
     /** Selects what to explain. */

@@ -504,8 +504,7 @@ public final class PartitionCheck {
 
     /** Returns the value with the given id. */
     public RecordValue text(long id) {
-        return new RecordValue(
-                scope.history().values().text(id), scope.history().values().isInteger(id));
+        return history().value(id);
     }
 
     /** Describes an event, for example {@code event 40 at 3.204 s}. */

@@ -242,7 +242,7 @@ final class Inputs {
                 .intStream()
                 .filter(copy -> evidence.committedEvent(copy) != EventIndex.NEVER)
                 .count();
-        long known = records.offset(row) >= 0 ? records.offset(row) : records.claimedOffset(row);
+        long known = records.offsetOrClaim(row);
         return new Input(
                 evidence.value(row),
                 partition.name(),

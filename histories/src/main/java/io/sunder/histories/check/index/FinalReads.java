@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -53,23 +52,7 @@ public final class FinalReads {
     /** Maximum number of attempts to keep. The oldest is dropped first. */
     private static final int MAX_ATTEMPTS = 1_000;
 
-    /**
-     * A read from the beginning until polls returned no more records, with or without known end offsets.
-     *
-     * @param process the reading process
-     * @param startedAt index of the assignment that moved to the beginning
-     * @param emptySince index of the first empty poll after the last record
-     * @param highestOffset the highest offset read, by partition; -1 if none
-     * @param assigned whether the reader has a position in a partition
-     */
-    public record Reread(
-            long process, long startedAt, long emptySince, IntToLongFunction highestOffset, IntPredicate assigned) {}
-
     private record EndOffsetResponse(long endOffset, long requestEvent, long responseEvent) {}
-
-    private static final class Requester {
-        private final Int2ObjectOpenHashMap<EndOffsetResponse> responses = new Int2ObjectOpenHashMap<>();
-    }
 
     /** One attempt at a final read; {@code highestOffset} gives the highest offset read, by partition. */
     private record Attempt(
@@ -102,7 +85,11 @@ public final class FinalReads {
     }
 
     private final Int2ObjectOpenHashMap<EndOffsetResponse> latest = new Int2ObjectOpenHashMap<>();
-    private final Long2ObjectOpenHashMap<Requester> requesters = new Long2ObjectOpenHashMap<>();
+
+    /** The last response to each process, by partition. */
+    private final Long2ObjectOpenHashMap<Int2ObjectOpenHashMap<EndOffsetResponse>> requesters =
+            new Long2ObjectOpenHashMap<>();
+
     private long healedAt = -1;
     private boolean readerRequestedEndOffsets;
     private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
@@ -121,7 +108,9 @@ public final class FinalReads {
         }
         EndOffsetResponse response = new EndOffsetResponse(endOffset, requestEvent, responseEvent);
         latest.put(partition, response);
-        requesters.computeIfAbsent(requester, a -> new Requester()).responses.put(partition, response);
+        requesters
+                .computeIfAbsent(requester, any -> new Int2ObjectOpenHashMap<>())
+                .put(partition, response);
         Attempt last = attempts.peekLast();
         if (last != null && last.process == requester) {
             if (!readerRequestedEndOffsets) {
@@ -155,24 +144,23 @@ public final class FinalReads {
     }
 
     void onSeekToBeginning(long byProcess, long event, IntToLongFunction highestOffset) {
-        Requester requester = requesters.get(byProcess);
-        Int2ObjectOpenHashMap<EndOffsetResponse> responses = requester == null ? latest : requester.responses;
-        if (requester == null && readerRequestedEndOffsets) {
+        boolean requested = requesters.containsKey(byProcess);
+        if (!requested && readerRequestedEndOffsets) {
             return;
         }
-        if (requester != null && !readerRequestedEndOffsets) {
+        if (requested && !readerRequestedEndOffsets) {
             discardOtherAttempts();
         }
         if (attempts.size() == MAX_ATTEMPTS) {
             attempts.removeFirst();
         }
-        attempts.addLast(new Attempt(byProcess, event, responses.clone(), highestOffset));
+        attempts.addLast(new Attempt(
+                byProcess, event, requesters.getOrDefault(byProcess, latest).clone(), highestOffset));
     }
 
     /** Returns whether a process has itself obtained the end offset of a partition after the last heal. */
     public boolean knowsEndOffset(long process, int partition) {
-        Requester requester = requesters.get(process);
-        return requester != null && requester.responses.containsKey(partition);
+        return requesters.containsKey(process) && requesters.get(process).containsKey(partition);
     }
 
     /** Returns whether a final read was attempted. */

@@ -5,6 +5,7 @@ import io.sunder.histories.check.index.ReadDelay.Wait;
 import io.sunder.histories.check.position.Consumers;
 import io.sunder.histories.check.position.ObservedGroup;
 import io.sunder.histories.check.position.PositionTracker;
+import io.sunder.histories.check.position.TrackedConsumer;
 import io.sunder.histories.check.progress.ProgressTracker;
 import io.sunder.histories.check.progress.StalledService;
 import io.sunder.histories.check.timeline.ClusterTimeline;
@@ -31,6 +32,7 @@ import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.history.read.OpenOperation;
 import io.sunder.histories.history.read.PartitionIds;
 import io.sunder.histories.history.read.ValueIds;
+import io.sunder.histories.verdict.Findings.RecordValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -392,6 +394,11 @@ public final class HistoryIndex implements HistoryVisitor {
         return values;
     }
 
+    /** Returns the value with an id, for a message. */
+    public RecordValue value(long id) {
+        return new RecordValue(values.text(id), values.isInteger(id));
+    }
+
     public EventTimes times() {
         return times;
     }
@@ -405,12 +412,10 @@ public final class HistoryIndex implements HistoryVisitor {
         return cluster;
     }
 
-    /** Returns the reads that started at the beginning and continued until polls were empty. */
-    public List<FinalReads.Reread> rereads() {
+    /** Returns the consumers that started at the beginning and continued until polls were empty. */
+    public List<TrackedConsumer> rereaders() {
         return consumers.all().stream()
                 .filter(one -> one.seekEvent() != Records.NONE && one.emptySince() != Records.NONE)
-                .map(one -> new FinalReads.Reread(
-                        one.process(), one.seekEvent(), one.emptySince(), one.highestOffsets(), one::hasPosition))
                 .toList();
     }
 

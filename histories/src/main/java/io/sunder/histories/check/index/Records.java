@@ -460,6 +460,11 @@ public final class Records {
         return claimed.get(row);
     }
 
+    /** Returns the {@link #offset} of a row or, without one, its {@link #claimedOffset}. */
+    public long offsetOrClaim(int row) {
+        return offset(row) == Event.UNKNOWN_OFFSET ? claimedOffset(row) : offset(row);
+    }
+
     /** Returns whether the record was read by the transaction that sent it. */
     public boolean readByItself(int row) {
         return has(row, READ_BY_WRITER);

@@ -56,7 +56,9 @@ public final class Cleanup {
 
     /** Rules on a record that is missing from a log that continues beyond it. */
     public Ruling deletion(int row, Absence absence) {
-        return deletes ? within(row, offset(row), window(row, offset(row)), absence) : Ruling.FORBIDDEN;
+        return deletes
+                ? within(row, records.offsetOrClaim(row), window(row, records.offsetOrClaim(row)), absence)
+                : Ruling.FORBIDDEN;
     }
 
     /** Rules on a record that a complete final read did not return. */
@@ -64,11 +66,16 @@ public final class Cleanup {
         if (!deletes) {
             return Ruling.FORBIDDEN;
         }
-        if (surplus == null && offset(row) == Event.UNKNOWN_OFFSET) {
+        if (surplus == null && records.offsetOrClaim(row) == Event.UNKNOWN_OFFSET) {
             surplus = freeOffsets()
-                    .surplus(other -> !inFinalGaps(other, offset(other), read).isForbidden(), read.targetOffset());
+                    .surplus(
+                            other -> !inFinalGaps(other, records.offsetOrClaim(other), read)
+                                    .isForbidden(),
+                            read.targetOffset());
         }
-        return surplus != null && surplus.get(row) ? Ruling.FORBIDDEN : inFinalGaps(row, offset(row), read);
+        return surplus != null && surplus.get(row)
+                ? Ruling.FORBIDDEN
+                : inFinalGaps(row, records.offsetOrClaim(row), read);
     }
 
     /** Returns whether a record, or a further copy of it, may have been deleted from an offset that no event shows. */
@@ -94,7 +101,7 @@ public final class Cleanup {
         return deletes
                 && kept.ruling(
                                 Removal.OF_RECORD,
-                                offset(row),
+                                records.offsetOrClaim(row),
                                 records.invoked(row),
                                 absence,
                                 event -> Compaction.SUPERSEDED)
@@ -210,10 +217,6 @@ public final class Cleanup {
         return knownOffset == Event.UNKNOWN_OFFSET
                 ? freeOffsets().window(row)
                 : new Window(knownOffset, knownOffset + 1);
-    }
-
-    private long offset(int row) {
-        return records.offset(row) == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : records.offset(row);
     }
 
     /** Indexes the offsets lazily: most records have one. */

@@ -65,7 +65,7 @@ public final class Losses {
                 && records.invoked(row) > election.observedEvent()
                 && !election.afterMissedEpochs()
                 && partition.nodes().wasStopped(election.from(), records.invoked(row), records.completed(row));
-        return truncation.covers(offset(row), records.invoked(row), detectedEvent)
+        return truncation.covers(records.offsetOrClaim(row), records.invoked(row), detectedEvent)
                 && !writtenBySuccessor
                 && !isReplacedBefore(election, row)
                 && (truncation.reversible()
@@ -102,7 +102,8 @@ public final class Losses {
             return Ruling.FORBIDDEN;
         }
         return Ruling.anyOf(truncations.all().stream()
-                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
+                .filter(truncation ->
+                        truncation.covers(records.offsetOrClaim(row), records.invoked(row), detectedEvent))
                 .map(Truncation::uncommitted));
     }
 
@@ -117,8 +118,9 @@ public final class Losses {
             return Ruling.FORBIDDEN;
         }
         return Ruling.anyOf(truncations.lossy().stream()
-                .filter(truncation -> truncation.covers(offset(row), records.invoked(row), detectedEvent))
-                .filter(truncation -> partition.finalEpochAt(offset(row)).stream()
+                .filter(truncation ->
+                        truncation.covers(records.offsetOrClaim(row), records.invoked(row), detectedEvent))
+                .filter(truncation -> partition.finalEpochAt(records.offsetOrClaim(row)).stream()
                         .allMatch(
                                 epoch -> epoch >= truncation.election().after().epoch()))
                 .map(truncation -> truncation.removalOf(records.firstRead(row))));
@@ -155,7 +157,7 @@ public final class Losses {
         Gaps gaps = partition.index().gaps();
         long writtenEvent = records.completed(row) == Records.NONE ? EventIndex.NEVER : records.completed(row);
         return truncations.lossy().stream()
-                .filter(truncation -> truncation.covers(offset(row), EventIndex.NONE, writtenEvent)
+                .filter(truncation -> truncation.covers(records.offsetOrClaim(row), EventIndex.NONE, writtenEvent)
                         && gaps.before(gap) < truncation.servedUntilEvent())
                 .anyMatch(truncation -> gaps.before(gap) < writtenEvent
                         || (records.invoked(row) > truncation.election().observedEvent()
@@ -175,8 +177,9 @@ public final class Losses {
                         ? truncation.removalOf(committedEvent)
                         : truncation
                                 .committed()
-                                .unless(() -> !truncation.covers(offset(row), EventIndex.NONE, committedEvent)
-                                        || requestEvent >= truncation.servedUntilEvent())));
+                                .unless(() ->
+                                        !truncation.covers(records.offsetOrClaim(row), EventIndex.NONE, committedEvent)
+                                                || requestEvent >= truncation.servedUntilEvent())));
     }
 
     /** Rules on the removal of a record that may have been committed only after a later election restored it. */
@@ -202,9 +205,9 @@ public final class Losses {
      * next marker. A marker has no deadline; it is known to exist only once consumers could read past the record.
      */
     public Ruling ofMarker(int row, long detectedEvent) {
-        long closedEvent = offset(row) == Event.UNKNOWN_OFFSET
+        long closedEvent = records.offsetOrClaim(row) == Event.UNKNOWN_OFFSET
                 ? detectedEvent
-                : Math.min(detectedEvent, prefix.firstEvent(offset(row), Scope.all(Level.VISIBLE)));
+                : Math.min(detectedEvent, prefix.firstEvent(records.offsetOrClaim(row), Scope.all(Level.VISIBLE)));
         return Ruling.anyOf(truncations.lossy().stream()
                 .filter(truncation -> truncation.covers(Event.UNKNOWN_OFFSET, records.invoked(row), detectedEvent))
                 .filter(truncation ->
@@ -353,9 +356,5 @@ public final class Losses {
                 .mapToLong(records::invoked)
                 .min()
                 .orElse(EventIndex.NONE);
-    }
-
-    private long offset(int row) {
-        return records.offset(row) == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : records.offset(row);
     }
 }

@@ -204,7 +204,6 @@ public record PartitionEvidence(
 
     /** Returns a record's value for a message. */
     public RecordValue value(int row) {
-        long id = records().value(row);
-        return new RecordValue(history.values().text(id), history.values().isInteger(id));
+        return history.value(records().value(row));
     }
 }

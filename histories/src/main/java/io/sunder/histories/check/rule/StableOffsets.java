@@ -54,8 +54,7 @@ final class StableOffsets {
         firstOffsets.defaultReturnValue(Event.UNKNOWN_OFFSET);
         for (int row = 0; records.hasOperations() && row < records.size(); row++) {
             if (records.inTransaction(row)) {
-                long offset = records.offset(row);
-                place(row, offset == Event.UNKNOWN_OFFSET ? records.claimedOffset(row) : offset);
+                place(row, records.offsetOrClaim(row));
             }
         }
     }

@@ -343,7 +343,7 @@ public final class Faults {
     public OptionalLong lastEnd() {
         return all().stream()
                 .filter(RecordedFault::tookEffect)
-                .mapToLong(fault -> fault.endIndex().orElse(Long.MAX_VALUE))
+                .mapToLong(RecordedFault::endEventOrNever)
                 .max();
     }
 }
