@@ -22,8 +22,7 @@ import java.util.function.Supplier;
  * Checks the offsets that one reader receives, between polls and within a poll ({@code int-}). {@code poll-skip}: the
  * reader skipped a record that another reader received; there is one finding per gap. {@code nonmonotonic-poll}: it
  * read the same or a smaller offset without an assignment in between, or reported the truncation of a record that it
- * had read. For group members, {@link GroupOrder} checks the
- * steps between polls.
+ * had read. For group members, {@link GroupOrder} checks the steps between polls.
  */
 public final class PollOrder {
     private final PartitionCheck partition;
@@ -114,7 +113,7 @@ public final class PollOrder {
     private void skipped(int gap, PartitionCheck.RuledRecord record) {
         int row = record.row();
         Optional<String> shared = shared(partition, gap, row);
-        Judgement judgement = shared.isPresent() ? new Judgement.Note(shared) : record.ruling();
+        Judgement judgement = shared.isPresent() ? new Note(shared) : record.ruling();
         report.add(skipped(skip(gap), judgement, gap, row, record.count(), records.firstRead(row)));
     }
 
@@ -133,13 +132,9 @@ public final class PollOrder {
     private void skippedRetry(SkippedRetry skip) {
         Absence absence =
                 Absence.between(partition.history().fetchedAfterEvent(skip.process(), skip.event()), skip.event());
-        Supplier<Ruling> lostPosition = () -> partition
-                .rewind(
-                        partition
-                                .positions()
-                                .ofPolledPosition(skip.process(), skip.furthest(), skip.furthestEvent(), skip.event()),
-                        new Rewind(
-                                skip.furthest(), skip.furthestEvent(), skip.offset(), Records.NONE, skip.event(), true))
+        Rewind rewind =
+                new Rewind(skip.furthest(), skip.furthestEvent(), skip.offset(), Records.NONE, skip.event(), true);
+        Supplier<Ruling> lostPosition = () -> ofRewind(skip.process(), rewind)
                 .or(() -> partition.resetToEnd(skip.from(), skip.offset(), skip.abortEvent(), skip.event()));
         partition
                 .strictest(
@@ -198,27 +193,19 @@ public final class PollOrder {
                     .consequenceIf(consequence));
             return;
         }
-        report.add(regression(
-                        AnomalyKind.NONMONOTONIC_POLL,
-                        partition.rewind(
-                                partition
-                                        .positions()
-                                        .ofPolledPosition(
-                                                step.process(),
-                                                step.previousOffset() + 1,
-                                                step.previousEvent(),
-                                                step.event()),
-                                new Rewind(
-                                        step.previousOffset() + 1,
-                                        step.previousEvent(),
-                                        step.offset(),
-                                        step.row(),
-                                        step.event(),
-                                        true)),
-                        step,
-                        " (" + partition.at(step.previousEvent()) + ")",
-                        "")
+        Rewind rewind = new Rewind(
+                step.previousOffset() + 1, step.previousEvent(), step.offset(), step.row(), step.event(), true);
+        String first = " (" + partition.at(step.previousEvent()) + ")";
+        report.add(regression(AnomalyKind.NONMONOTONIC_POLL, ofRewind(step.process(), rewind), step, first, "")
                 .consequenceIf(consequence));
+    }
+
+    /** Rules on a reader that went back from the position at which a poll had left it. */
+    private Ruling ofRewind(long process, Rewind step) {
+        Ruling lostPosition = partition
+                .positions()
+                .ofPolledPosition(process, step.position(), step.positionEvent(), step.detectedEvent());
+        return partition.rewind(lostPosition, step);
     }
 
     /** A topic that a fault deleted has no log to truncate, whatever its consumers conclude from its successor. */
@@ -245,20 +232,12 @@ public final class PollOrder {
                 : partition
                         .positions()
                         .ofPolledPosition(read.process(), read.lastOffset() + 1, read.lastEvent(), read.event());
+        Rewind rewind = new Rewind(read.lastOffset() + 1, read.lastEvent(), offset, Records.NONE, read.event(), true);
+        Ruling ruling = located ? partition.rewind(lostPosition, rewind) : lostPosition;
         report.add(partition
                 .anomaly(
                         AnomalyKind.NONMONOTONIC_POLL,
-                        located
-                                ? partition.rewind(
-                                        lostPosition,
-                                        new Rewind(
-                                                read.lastOffset() + 1,
-                                                read.lastEvent(),
-                                                offset,
-                                                Records.NONE,
-                                                read.event(),
-                                                true))
-                                : lostPosition,
+                        ruling,
                         offset,
                         Records.NONE,
                         () -> text,
