@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /** A line-oriented log written by a Kafka client or a log inspection tool. Several logs are merged into one history. */
 abstract non-sealed class ClientLog extends ImportFormat {
     private static final Pattern PART_OF_RECORD = Pattern.compile(
-            "\"(?:offset|minOffset|payload)\" ?:|Partition:\\d+\\W+Offset:\\d|Wrote partition \\d+ at | on p=\\d+ at o=");
+            "\"(?:offset|minOffset|payload)\" ?:|Partition:\\d+\\W+Offset:\\d|Wrote partition \\d+ at | on p=\\d+ at o="
+                    + "|\\x00");
 
     ClientLog(String name, String description, String source) {
         super(name, description, source);
@@ -35,8 +36,11 @@ abstract non-sealed class ClientLog extends ImportFormat {
         return false;
     }
 
-    /** Returns whether a line without an entry has a part of a record, as it does if two outputs are interleaved. */
-    static boolean mentionsRecord(String line) {
+    /**
+     * Returns whether a line without an entry has a part of a record, as it does if two outputs are interleaved, or the
+     * zero bytes that a crash or a rotation leaves in place of lines.
+     */
+    static boolean isDamaged(String line) {
         return PART_OF_RECORD.matcher(line).find();
     }
 

@@ -65,7 +65,7 @@ final class OpenLog implements Closeable {
                 Optional<Entry> entry = reader.read(text);
                 if (entry.isPresent()) {
                     return entry;
-                } else if (firstDamagedLine == 0 && ClientLog.mentionsRecord(text)) {
+                } else if (firstDamagedLine == 0 && ClientLog.isDamaged(text)) {
                     firstDamagedLine = lines.line;
                 }
                 skippedLines++;

@@ -147,6 +147,13 @@ class MissingEvidenceTest {
     }
 
     @Test
+    void zerosInALogAreMissingEvidence() throws IOException {
+        String zeros = "\0".repeat(100) + "\n";
+        assertThat(new ImportRun(folder, producer(1, 1) + zeros, kcat(0, 0, "", "v0")).result())
+                .startsWith("unknown");
+    }
+
+    @Test
     void noiseInALogIsNoMissingEvidence() throws IOException {
         String noise = "Welcome!\n[2027-01-01 00:00:00,000] INFO Resetting offset for partition stock-0 to 0\n";
         assertThat(new ImportRun(

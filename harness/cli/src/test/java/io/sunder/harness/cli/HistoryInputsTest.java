@@ -129,6 +129,16 @@ class HistoryInputsTest {
     }
 
     @Test
+    void aLinkedRunIsCheckedOnce() throws IOException {
+        write("ci/a/history.jsonl", VALID);
+        write("elsewhere/history.jsonl", INVALID);
+        Files.createSymbolicLink(folder.resolve("ci/b"), folder.resolve("elsewhere"));
+        Files.createSymbolicLink(folder.resolve("ci/c"), folder.resolve("ci/a"));
+
+        assertThat(outcomes("~ci")).containsExactly("valid", "invalid");
+    }
+
+    @Test
     void aRunDoesNotHideTheEvidenceBesideIt() throws IOException {
         write("ci/a/history.jsonl.zst", VALID);
         write("ci/a/sunder.log", "");

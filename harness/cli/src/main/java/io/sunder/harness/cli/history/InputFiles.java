@@ -17,6 +17,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,8 +165,11 @@ final class InputFiles {
     private void addDirectory(Path directory, Path shown) throws IOException {
         Path root = directory.toRealPath();
         List<Path> files;
-        try (Stream<Path> all = Files.walk(root)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
+        try (Stream<Path> all = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+            files = all.filter(Files::isRegularFile)
+                    .filter(file -> !isSecondName(file, root))
+                    .sorted()
+                    .toList();
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -194,6 +198,12 @@ final class InputFiles {
                             .named(path.toString(), String.valueOf(oneHistory ? file.getFileName() : path)),
                     NextCommands.word(oneHistory ? shown : runs.contains(file) ? path.resolveSibling("") : path));
         }
+    }
+
+    /** Returns whether a link, such as {@code latest}, leads to a file that the directory has anyway. */
+    private static boolean isSecondName(Path file, Path root) {
+        Path real = Uncheck.get(file::toRealPath);
+        return !real.equals(file) && real.startsWith(root);
     }
 
     /** Returns the history of each run, even if it is missing. The fault-free twin of a run is a part of that run. */
