@@ -118,12 +118,18 @@ final class LongColumn {
 
         private int size;
 
+        /** Most new offsets and values are the highest so far, and then need no search. */
+        private long highest = Long.MIN_VALUE;
+
         RowTable(LongColumn column) {
             this.column = column;
         }
 
         /** Returns the row with the number, or -1. */
         int find(long number) {
+            if (number > highest) {
+                return -1;
+            }
             int mask = slots.length - 1;
             for (int slot = slot(number, mask); slots[slot] != 0; slot = (slot + 1) & mask) {
                 int row = slots[slot] - 1;
@@ -140,6 +146,7 @@ final class LongColumn {
                 grow();
             }
             put(row);
+            highest = Math.max(highest, column.get(row));
         }
 
         private void put(int row) {
