@@ -45,7 +45,9 @@ public final class MinIsrCommits {
         Records records = partition.records();
         int minimum = partition.evidence().contract(records.invoked(row), event).effectiveMinIsr();
         List<Integer> holders = partition.rules().copies().possibleHolders(row, event);
-        boolean tooFewCopies = holders.size() + partition.rules().copies().unobservedHolders(row, event) < minimum;
+        int copies = holders.size() + partition.rules().copies().unobservedHolders(row, event);
+        // The leader itself had a copy, even if it led under another controller, whose ISR was never observed.
+        boolean tooFewCopies = Math.max(1, copies) < minimum;
         if (!tooFewCopies && !partition.timeline().allLeadersHadIsrBelow(minimum, records.invoked(row), event)) {
             return false;
         }
