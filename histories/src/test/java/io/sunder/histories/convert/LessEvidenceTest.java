@@ -34,6 +34,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** Detectable removal or damage never turns an invalid or unknown verdict into valid, whichever reader meets it. */
 class LessEvidenceTest {
     private static final int ROUNDS = Integer.getInteger("sunder.damage.rounds", 1);
+    private static final List<ExportFormat> FORMATS = List.of(ExportFormat.values());
     private static final int ROUNDS_OF_LOGS = 8;
     private static final String LINE_OF_RECORD = "(?m)^(?=\\{.*\"offset\"|time=.*Consumed)";
 
@@ -62,7 +63,7 @@ class LessEvidenceTest {
                         DetectableDamage.ofHistory(text, random).entrySet()) {
                     Path file = Files.write(folder.resolve("damaged." + format), damage.getValue());
                     tally.check(example.toString(), damage.getKey(), () -> file);
-                    ExportFormat other = ExportFormat.values()[random.nextInt(ExportFormat.values().length)];
+                    ExportFormat other = FORMATS.get(random.nextInt(FORMATS.size()));
                     tally.check(
                             example.toString(),
                             damage.getKey() + ", converted",
@@ -113,8 +114,14 @@ class LessEvidenceTest {
                 "kgo-verifier",
                 List.of(kgo.formatted("", 0) + kgo.formatted("", 1) + kgo.formatted("ABORTED MSG: ", 2)),
                 "redpanda-chaos",
-                List.of("1\t0\tstarted\tw1\tproducer\n1\t5\tmsg\t7\n1\t5\tok\t3\t7\n2\t0\tstarted\tw1\tconsumer\n"
-                        + "2\t5\tread\t0\t3\tw1\t7\n2\t5\tviolation\tthe offset has gone back\n"),
+                List.of("""
+                        1\t0\tstarted\tw1\tproducer
+                        1\t5\tmsg\t7
+                        1\t5\tok\t3\t7
+                        2\t0\tstarted\tw1\tconsumer
+                        2\t5\tread\t0\t3\tw1\t7
+                        2\t5\tviolation\tthe offset has gone back
+                        """),
                 "openchaos",
                 List.of("0\tenqueue\tREQUEST\tnull\t0-1\tk0\t1700000000001\n"
                         + "0\tenqueue\tRESPONSE\tSUCCESS\t0-1\tk0\t1700000000005\t4\n"
