@@ -6,7 +6,7 @@ about: >
   the high watermark. None of the truncated records was acknowledged.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: follower-read, producers: 4, in-flight: 8, consumers: 2, rate: 400, producer: {delivery.timeout.ms: 9000}}
+workload: {name: log, producers: 4, in-flight: 8, consumers: 2, rate: 400, producer: {delivery.timeout.ms: 9000}}
 time-limit: 60s
 after-last-heal: 5s
 faults:

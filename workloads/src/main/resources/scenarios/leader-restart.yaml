@@ -5,7 +5,7 @@ about: >
   that only it had.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 400}
+workload: {name: log, producers: 3, in-flight: 8, consumers: 2, rate: 400}
 time-limit: 60s
 after-last-heal: 5s
 faults:

@@ -5,7 +5,7 @@ about: >
   be equal after the network heals.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: follower-read, producers: 4, in-flight: 4, consumers: 2, rate: 400}
+workload: {name: log, producers: 4, in-flight: 4, consumers: 2, rate: 400}
 time-limit: 34s
 after-last-heal: 5s
 faults:

@@ -5,7 +5,7 @@ about: >
   record.
 target: kafka:4.4.0
 topics: [{name: orders, partitions: 1, replication-factor: 3, config: {min.insync.replicas: 2}}]
-workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 2, rate: 400, record-size: 400}
+workload: {name: log, producers: 3, in-flight: 8, consumers: 2, rate: 400, record-size: 400}
 time-limit: 2m
 after-last-heal: 8s
 faults:

@@ -9,7 +9,7 @@ topics:
   # The second partition keeps broker 3's fetcher for broker 2 running.
   - {name: orders, replication-factor: 3, config: {min.insync.replicas: 2}, partitions: 2, replicas: [[1, 2, 3], [2, 3, 1]]}
 properties: {broker.session.timeout.ms: 5000, replica.lag.time.max.ms: 90000, replica.socket.timeout.ms: 90000}
-workload: {name: follower-read, producers: 4, in-flight: 5, consumers: 3, rate: 400,
+workload: {name: log, producers: 4, in-flight: 5, consumers: 3, rate: 400,
            producer: {delivery.timeout.ms: 60000, request.timeout.ms: 2000, reconnect.backoff.max.ms: 200, retry.backoff.max.ms: 200, metadata.max.age.ms: 1000},
            consumer: {reconnect.backoff.max.ms: 200, metadata.max.age.ms: 1000}}
 time-limit: 64s

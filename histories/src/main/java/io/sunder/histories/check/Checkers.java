@@ -199,7 +199,9 @@ final class Checkers {
                 history, trace, CheckResult.merge(partitions.values()).limited(maxExamples));
         Report report = new Report(history, maxExamples, filter);
         InvariantCheck invariants = new InvariantCheck(history, trace);
+        WitnessCheck witness = new WitnessCheck(run);
         OF_THE_RUN.forEach(entry -> entry.run(run, "", report));
+        entry("the witness of the workload", witness::check, Guarantee.values()).run(run, "", report);
         entry("replication invariants", invariants::check, REPLICATION).run(run, "", report);
         reports.add(report);
         // The operations in an application's history are Sunder's own: its input, and its queries.
@@ -283,6 +285,7 @@ final class Checkers {
                                 .map(wait -> sends.withReadDelay(wait.millis(), wait.consumer()))
                                 .orElse(sends)),
                 CleanedRecords.count(history, number),
+                index.groupDeliveries(),
                 lastReadNanos,
                 DumpCoverage.of(index.name(), index.replicas().dumpedLogs()),
                 PartitionImpacts.of(history, number)));

@@ -185,6 +185,7 @@ public final class HistoryCheck {
                 cleanedRecords,
                 result.clients(),
                 result.application(),
+                result.witness(),
                 result.riskySettings());
     }
 

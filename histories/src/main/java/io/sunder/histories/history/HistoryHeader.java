@@ -53,7 +53,8 @@ public record HistoryHeader(
             "max-stall-ms",
             "max-unavailable-ms",
             "max-send-ms",
-            "load");
+            "load",
+            "witness");
 
     /** The fields that decide what is checked. A header may have any others, unless they look like one of these. */
     private static final List<String> DECIDING_FIELDS = List.of("contract", "assume", "require", "expect", "topics");
@@ -186,6 +187,7 @@ public record HistoryHeader(
                 .forEach((percentile, limit) ->
                         expect.withObjectProperty("max-send-ms").put(percentile.json(), limit));
         expectations.load().ifPresent(load -> expect.set("load", StrictJson.MAPPER.valueToTree(load)));
+        expectations.witness().ifPresent(witness -> expect.put("witness", witness.json()));
         if (!expectations.finalRead()) {
             expect.put("final-read", false);
         }
@@ -268,7 +270,8 @@ public record HistoryHeader(
                 new ProgressLimits(
                         limit(expect, "max-stall-ms"), limit(expect, "max-unavailable-ms"), sendLimits(expect)),
                 StrictJson.field(expect, "end", Boolean.class).orElse(false),
-                StrictJson.field(expect, "load", Load.class));
+                StrictJson.field(expect, "load", Load.class),
+                StrictJson.field(expect, "witness", WorkloadWitness.class));
     }
 
     private static Map<Percentile, Long> sendLimits(JsonNode expect) {
@@ -341,6 +344,7 @@ public record HistoryHeader(
      * @param progress the limits on stalls and unavailability
      * @param end whether the history has the event {@code end-of-history}, unless it was cut
      * @param load the load with which the offered one is compared
+     * @param witness what the workload must have exercised, besides sends and polls
      */
     public record Expectations(
             long minAcknowledged,
@@ -350,7 +354,8 @@ public record HistoryHeader(
             boolean complete,
             ProgressLimits progress,
             boolean end,
-            Optional<Load> load) {
+            Optional<Load> load,
+            Optional<WorkloadWitness> witness) {
         public Expectations {
             if (minAcknowledged < 1) {
                 throw new IllegalArgumentException("min-acknowledged must be at least 1, got " + minAcknowledged);
@@ -367,6 +372,7 @@ public record HistoryHeader(
                     true,
                     ProgressLimits.NONE,
                     false,
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -377,19 +383,28 @@ public record HistoryHeader(
 
         /** Returns a copy with other limits on stalls and unavailability. */
         public Expectations with(ProgressLimits limits) {
-            return new Expectations(minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, end, load);
+            return new Expectations(
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, limits, end, load, witness);
         }
 
         /** Returns a copy that declares the event {@code end-of-history}. */
         public Expectations withEnd() {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, true, load);
+                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, true, load, witness);
         }
 
-        /** Returns a copy with the load that was requested. */
-        public Expectations requesting(Optional<Load> requested) {
+        /** Returns a copy with the load that was requested, and with what the workload must exercise. */
+        public Expectations requesting(Optional<Load> requested, Optional<WorkloadWitness> required) {
             return new Expectations(
-                    minAcknowledged, unavailableLimitMs, finalRead, sends, complete, progress, end, requested);
+                    minAcknowledged,
+                    unavailableLimitMs,
+                    finalRead,
+                    sends,
+                    complete,
+                    progress,
+                    end,
+                    requested,
+                    required);
         }
 
         /** Returns the defaults: one acknowledged send, no unavailability limit, and a final read. */

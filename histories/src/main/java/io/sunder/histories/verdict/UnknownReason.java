@@ -65,6 +65,8 @@ public record UnknownReason(Kind kind, String message, List<Guarantee> guarantee
         NOTHING_ACKNOWLEDGED_BEFORE_HEAL(Category.VACUOUS),
         /** Less than half of a rate that the user wrote was offered, and no outage explains that. */
         RATE_NOT_OFFERED(Category.VACUOUS),
+        /** The workload has no witness, such as a read that a follower served. */
+        WORKLOAD_NOT_EXERCISED(Category.VACUOUS),
         /** No record of a tiered topic was read from the remote store. */
         NO_REMOTE_READ(Category.VACUOUS),
         /** The run did not reach a state that its scenario is about, such as the last epoch of a producer. */

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  *     by topic; it has only the topics that are compacted or have limited retention, and were read to their end
  * @param clients which writes of the user's own clients were checked; empty if the run had no external clients
  * @param application the work of the application under test; empty if the run has none
+ * @param witness how often the workload exercised what it is about; empty if it names nothing, or evidence is missing
  * @param riskySettings the settings of the user's own clients that can lose or duplicate records
  */
 public record Verdict(
@@ -68,6 +69,7 @@ public record Verdict(
         Map<String, Long> cleanedRecords,
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
+        Optional<WitnessCount> witness,
         List<RiskySetting> riskySettings) {
     /** The overall result. {@code INVALID} takes precedence over {@code UNKNOWN}, and that over {@code VALID}. */
     public enum Outcome {

@@ -96,6 +96,9 @@ public final class VerdictJson {
                 .forEach(row -> impact(node.putObject("without-faults"), row, verdict));
         ObjectNode availability = node.putObject("availability");
         verdict.availability().forEach((key, value) -> availability(availability.putObject(key), value));
+        verdict.witness()
+                .ifPresent(
+                        found -> node.putObject("witness").put(found.witness().json(), found.count()));
         if (!verdict.cleanedRecords().isEmpty()) {
             numbers(node.putObject("cleaned-records"), verdict.cleanedRecords());
         }

@@ -107,6 +107,7 @@ public final class VerdictText {
         rendering.faults(verdict.faults());
         rendering.impacts(verdict);
         rendering.availability(verdict);
+        verdict.witness().ifPresent(found -> rendering.line("Workload: " + found.describe()));
         CleanupText.lines(verdict).forEach(line -> rendering.line("Cleanup: " + line));
         verdict.provenance().ifPresent(rendering::tested);
         return rendering.text.toString();

@@ -34,6 +34,7 @@ class TopicContractsTest {
             Map.of(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             List.of());
 
     @Test

@@ -1,5 +1,6 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.application.Application;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,12 @@ public final class ApplicationWorkload extends Workload {
                 "application",
                 "your own Kafka application processes numbered input, and its results are checked",
                 List.of(RATE, PRODUCER, CONSUMER));
+    }
+
+    /** The check of the application requires results, whose number it reports. */
+    @Override
+    public Optional<WorkloadWitness> witness() {
+        return Optional.empty();
     }
 
     @Override

@@ -1,23 +1,21 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Assigns the brokers' racks to consumers round-robin, so that each reads from the replica in its rack. Without racks,
- * consumers read from the leaders.
- */
+/** Assigns the brokers' racks to consumers round-robin, so that each reads from the replica in its rack. */
 final class FollowerReadWorkload extends LogWorkload {
     FollowerReadWorkload() {
         super("follower-read", "like log, but each consumer reads from the replica in its rack");
     }
 
     @Override
-    public boolean needsConsumers() {
-        return true;
+    public Optional<WorkloadWitness> witness() {
+        return Optional.of(WorkloadWitness.FOLLOWER_READS);
     }
 
     @Override

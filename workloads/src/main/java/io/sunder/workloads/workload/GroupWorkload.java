@@ -1,6 +1,7 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.GroupProtocol;
@@ -55,8 +56,8 @@ public final class GroupWorkload extends Workload {
     }
 
     @Override
-    public boolean needsConsumers() {
-        return true;
+    public Optional<WorkloadWitness> witness() {
+        return Optional.of(WorkloadWitness.GROUP_DELIVERIES);
     }
 
     /** Returns the {@code misbehave} setting, which selects a deliberate client mistake. */

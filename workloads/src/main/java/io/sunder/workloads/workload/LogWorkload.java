@@ -1,11 +1,13 @@
 package io.sunder.workloads.workload;
 
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.RecordedConsumer;
 import io.sunder.workloads.client.WorkloadRecords;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
@@ -21,6 +23,11 @@ class LogWorkload extends Workload {
     /** Creates a workload that extends this one. */
     LogWorkload(String name, String description, Setting<?>... additional) {
         super(name, description, additional);
+    }
+
+    @Override
+    public Optional<WorkloadWitness> witness() {
+        return Optional.empty();
     }
 
     @Override

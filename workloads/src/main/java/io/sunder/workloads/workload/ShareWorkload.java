@@ -1,6 +1,7 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.RecordedShareConsumer;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
@@ -24,8 +25,8 @@ final class ShareWorkload extends Workload {
     }
 
     @Override
-    public boolean needsConsumers() {
-        return true;
+    public Optional<WorkloadWitness> witness() {
+        return Optional.of(WorkloadWitness.GROUP_DELIVERIES);
     }
 
     @Override

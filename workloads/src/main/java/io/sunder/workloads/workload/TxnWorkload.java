@@ -1,6 +1,7 @@
 package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.TransactionSession;
@@ -92,6 +93,11 @@ public final class TxnWorkload extends LogWorkload {
 
     private static String transactionalId(String name, int abandonedIds) {
         return abandonedIds == 0 ? name : name + "-" + abandonedIds;
+    }
+
+    @Override
+    public Optional<WorkloadWitness> witness() {
+        return Optional.of(WorkloadWitness.COMMITTED_TRANSACTIONS);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
+import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientProgress;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -159,10 +160,8 @@ public abstract class Workload {
         return name;
     }
 
-    /** Returns whether the workload differs from {@code log} only in its consumers. */
-    public boolean needsConsumers() {
-        return false;
-    }
+    /** Returns what a valid run must have exercised, besides the acknowledged sends and the polls that all runs need. */
+    public abstract Optional<WorkloadWitness> witness();
 
     /** Returns a one-line description. */
     public final String description() {

@@ -5,8 +5,12 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.plan.Mismatch;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioCapabilities;
+import io.sunder.histories.history.WorkloadWitness;
+import io.sunder.workloads.workload.Workload;
+import io.sunder.workloads.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,8 +45,19 @@ public final class Adaptation {
             notes.accept("brokers: " + brokers + ", not " + written);
             adapted = withBrokers(adapted, brokers);
         }
+        if (canReadFromFollowers(scenario) && !canReadFromFollowers(adapted)) {
+            notes.accept("the workload log, because no follower can serve the consumers");
+            adapted = adapted.withWorkload(new WorkloadSettings(
+                    Workload.all().get(0), adapted.workload().values()));
+        }
         adapted = withSupportedFaults(adapted, notes);
         return remedy(adapted, new RunParts().validate(adapted, cluster), notes);
+    }
+
+    private static boolean canReadFromFollowers(Scenario scenario) {
+        return scenario.workload().kind().witness().equals(Optional.of(WorkloadWitness.FOLLOWER_READS))
+                && Racks.allowFollowerReads(scenario)
+                && scenario.topics().stream().anyMatch(topic -> topic.replicationFactor() > 1);
     }
 
     private static Scenario remedy(Scenario scenario, List<Mismatch> mismatches, Consumer<String> notes) {

@@ -109,6 +109,22 @@ public class ValidationTest {
     }
 
     @Test
+    void adaptingReplacesFollowerReadsOnlyIfItHasMadeThemImpossible() {
+        String workload = "workload: {name: follower-read}";
+
+        assertEquals("log", adaptedWorkload("tansu", workload + ", racks: [a, b, c]"));
+        assertEquals("follower-read", adaptedWorkload("kafka", workload + ", racks: [a, b, c]"));
+        assertEquals("follower-read", adaptedWorkload("tansu", workload));
+    }
+
+    private static String adaptedWorkload(String target, String settings) {
+        return Adaptation.of(scenario(target, settings), change -> {})
+                .workload()
+                .kind()
+                .name();
+    }
+
+    @Test
     void aScenarioIsNeverAdaptedIntoOneWithoutFaults() {
         assertThatThrownBy(() -> Adaptation.of(scenario("kfake", "faults: [{at: 1s, kill: 101}]"), change -> {}))
                 .hasMessageContaining("none of its faults");

@@ -122,6 +122,7 @@ record ReportSummary(
         verdict.application().ifPresent(application -> facts.add(application.describe()));
         verdict.application().ifPresent(application -> facts.addAll(application.notes()));
         verdict.guarantees().settings().describe().ifPresent(facts::add);
+        verdict.witness().ifPresent(found -> facts.add(found.describe()));
         facts.addAll(CleanupText.lines(verdict));
         return facts;
     }

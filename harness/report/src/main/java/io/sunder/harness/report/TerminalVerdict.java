@@ -154,6 +154,7 @@ public final class TerminalVerdict {
     private static String workload(Verdict verdict) {
         List<String> parts = new ArrayList<>();
         verdict.application().ifPresent(application -> parts.add(application.describe()));
+        verdict.witness().ifPresent(found -> parts.add(found.describe()));
         for (OperationKind kind : List.of(OperationKind.SEND, OperationKind.TXN, OperationKind.POLL)) {
             CompletionCounts counts = verdict.operations().get(kind.json());
             if (counts != null && verdict.application().isEmpty()) {

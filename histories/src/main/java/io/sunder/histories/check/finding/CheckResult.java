@@ -15,6 +15,7 @@ import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict.Availability;
+import io.sunder.histories.verdict.WitnessCount;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public record CheckResult(
         List<PartitionSummary> partitions,
         Optional<ClientCoverage> clients,
         Optional<ApplicationSummary> application,
+        Optional<WitnessCount> witness,
         List<RiskySetting> riskySettings,
         DurabilitySettings settings) {
     /**
@@ -69,6 +71,7 @@ public record CheckResult(
      * @param stalls the stalls after the last heal
      * @param availability present if sends were attempted
      * @param cleanedRecords the number of records that compaction or retention removed, if they can have
+     * @param groupDeliveries the number of records that polls returned to members of groups
      * @param lastReadNanos the time of the last read of a record that no final read has verified, if there is one
      * @param dumps present if the history has dumps of the partition's replicas
      * @param impacts one for each period with an outage or a failed send that was written
@@ -80,6 +83,7 @@ public record CheckResult(
             List<StalledService> stalls,
             Optional<Availability> availability,
             Optional<Long> cleanedRecords,
+            long groupDeliveries,
             Optional<Long> lastReadNanos,
             Optional<DumpCoverage> dumps,
             List<PartitionImpact> impacts) {}
@@ -108,6 +112,7 @@ public record CheckResult(
                 all(parts, CheckResult::partitions).toList(),
                 parts.stream().flatMap(part -> part.clients.stream()).findFirst(),
                 parts.stream().flatMap(part -> part.application.stream()).findFirst(),
+                parts.stream().flatMap(part -> part.witness.stream()).findFirst(),
                 all(parts, CheckResult::riskySettings).toList(),
                 parts.stream().map(CheckResult::settings).reduce(DurabilitySettings.NONE, DurabilitySettings::plus));
     }
@@ -127,6 +132,7 @@ public record CheckResult(
                 partitions,
                 clients,
                 application,
+                witness,
                 riskySettings,
                 settings);
     }
@@ -144,6 +150,7 @@ public record CheckResult(
                 partitions,
                 clients,
                 application,
+                witness,
                 riskySettings,
                 settings);
     }

@@ -23,6 +23,7 @@ import io.sunder.histories.verdict.GuaranteeResult.Gap;
 import io.sunder.histories.verdict.RecordCounts;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.WitnessCount;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -78,6 +79,7 @@ public final class Report {
     private DurabilitySettings settings = DurabilitySettings.NONE;
     private Optional<ClientCoverage> clients = Optional.empty();
     private Optional<ApplicationSummary> application = Optional.empty();
+    private Optional<WitnessCount> witness = Optional.empty();
 
     /**
      * Creates an empty report.
@@ -198,6 +200,10 @@ public final class Report {
         application = Optional.of(summary);
     }
 
+    public void add(WitnessCount count) {
+        witness = Optional.of(count);
+    }
+
     public void add(RiskySetting setting) {
         riskySettings.add(setting);
     }
@@ -264,6 +270,7 @@ public final class Report {
                 partitions,
                 clients,
                 application,
+                witness,
                 riskySettings,
                 settings);
     }

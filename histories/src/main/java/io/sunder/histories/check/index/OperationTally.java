@@ -117,6 +117,12 @@ public final class OperationTally {
                         "their f is not supported; writes must be named send, and reads poll"));
     }
 
+    /** Returns the number of operations of a kind that completed with {@code ok}. */
+    public long succeeded(OperationKind kind) {
+        Counts counts = known.get(kind);
+        return counts == null ? 0 : counts.ok;
+    }
+
     public Map<String, CompletionCounts> counts() {
         Map<String, CompletionCounts> counts = new LinkedHashMap<>();
         known.forEach((kind, cell) -> counts.put(kind.json(), cell.counts()));

@@ -41,6 +41,7 @@ public final class PartitionIndex {
     private boolean sendsOutOfOrder;
     private boolean sendsSeveralAtOnce;
     private long highestUnassignedRead = -1;
+    private long groupDeliveries;
     private long highestUnassignedReadEvent = Records.NONE;
 
     /** A reader's position moved backwards; {@code row} is the record read at {@code offset}. */
@@ -302,6 +303,15 @@ public final class PartitionIndex {
     /** Returns the index of the event that read {@link #latestSentRead}. */
     public long latestSentReadEvent() {
         return latestSentReadEvent;
+    }
+
+    void deliveredToGroup(int count) {
+        groupDeliveries += count;
+    }
+
+    /** Returns the number of records that polls returned to members of groups, including redeliveries. */
+    public long groupDeliveries() {
+        return groupDeliveries;
     }
 
     /** Records a read by a reader that has no recorded assignment. */

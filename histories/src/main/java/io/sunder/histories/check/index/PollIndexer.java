@@ -86,7 +86,9 @@ final class PollIndexer implements PositionSteps {
         }
         delay.polled(poll, delays.pauses());
         index.sawEndOffset(highest + 1);
-        if (!at.isAssigned() && consumer.group().isEmpty()) {
+        if (consumer.group().isPresent()) {
+            index.deliveredToGroup(endOfGroup - poll.groupStart(group));
+        } else if (!at.isAssigned()) {
             index.readUnassigned(highest, poll.index());
         }
     }

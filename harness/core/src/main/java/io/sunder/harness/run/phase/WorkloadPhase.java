@@ -191,14 +191,12 @@ public final class WorkloadPhase {
         listener.healed();
     }
 
-    /** Records why the history is incomplete, or has not tested its workload. */
+    /** Records why the history is incomplete. */
     private void noteGaps(RunningWorkload workload, RunEnd end) throws InterruptedException {
         // A client or a replica reader can also die after the time limit, when nothing monitors it any more.
         workload.failure()
                 .filter(problem -> !run.stop().isRequested())
                 .ifPresent(problem -> journal.note(NoteKind.CLIENT, List.of("the workload failed: " + problem)));
-        RunWorkload.untested(run.workloadScenario())
-                .ifPresent(problem -> journal.note(NoteKind.UNTESTED, List.of(problem)));
         listener.conclude().forEach(problem -> journal.note(NoteKind.CLIENT, List.of(problem)));
         end.recordStopDuringFinalRead();
     }

@@ -71,7 +71,9 @@ public final class RunHeader {
                                 scenario.limits().minAcknowledged(),
                                 OptionalLong.of(scenario.limits().unavailable().toMillis()))
                         .with(progressLimits(scenario))
-                        .requesting(load(scenario.workload()))
+                        .requesting(
+                                load(scenario.workload()),
+                                scenario.workload().kind().witness())
                         .withEnd(),
                 Optional.empty(),
                 Optional.of(provenance));

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Derives the workload's settings and addresses from a scenario. */
@@ -26,14 +25,6 @@ public final class RunWorkload {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(25);
 
     private RunWorkload() {}
-
-    /** Returns why a run cannot test its kind of workload, if the consumers that distinguish it are missing. */
-    public static Optional<String> untested(Scenario scenario) {
-        Workload kind = scenario.workload().kind();
-        return kind.needsConsumers() && scenario.workload().get(Workload.CONSUMERS) == 0
-                ? Optional.of("the workload " + kind.name() + " has no consumers")
-                : Optional.empty();
-    }
 
     /** Returns the longest stall after the last heal that the scenario's timeouts and backoffs explain. */
     public static Duration stallLimit(Scenario scenario) {

@@ -1,6 +1,5 @@
 package io.sunder.harness.run.plan;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -110,21 +109,5 @@ class RunWorkloadTest {
                 "s.yaml",
                 "name: x\ntopics: [{name: orders, replication-factor: 2}]\n" + first + "\nworkload: " + workload + "\n"
                         + String.join("\n", more));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "group, 0, true",
-        "share, 0, true",
-        "follower-read, 0, true",
-        "group, 1, false",
-        "log, 0, false",
-        "txn, 0, false"
-    })
-    void aWorkloadThatIsAboutItsConsumersNeedsOne(String workload, int consumers, boolean untested) {
-        Scenario scenario = ScenarioFile.parse(
-                "s.yaml", "name: x\nworkload: {name: %s, consumers: %d}".formatted(workload, consumers));
-
-        assertThat(RunWorkload.untested(scenario).isPresent()).isEqualTo(untested);
     }
 }
