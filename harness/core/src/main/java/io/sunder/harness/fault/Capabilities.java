@@ -53,6 +53,7 @@ public record Capabilities(
                                 fault.declaration().requirements().stream()
                                         .flatMap(one -> one.missingIn(this).stream()),
                                 fault.selectors().stream()
+                                        .flatMap(node -> node.definition().parts().stream())
                                         .filter(nodes.negate())
                                         .map(absent -> "the node " + absent))
                         .findFirst())
@@ -61,7 +62,7 @@ public record Capabilities(
 
     private Optional<String> missingCoordinator(Fault fault) {
         for (Selector selector : fault.selectors()) {
-            if (selector instanceof Selector.ByCoordinator coordinator
+            if (selector.definition() instanceof Selector.ByCoordinator coordinator
                     && !target.has(coordinator.role().capability())) {
                 return Optional.of(coordinator.role().capability().description());
             }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /** The nodes and partitions of a scenario. Resolves the names in faults, and reports where one is unknown. */
 public final class ClusterNames {
     private static final int MIN_NODES = 3;
+    private static final Set<String> RESERVED_WORDS = Set.of(NameSyntax.CLIENTS, "all", "brokers", "controllers");
     private static final Pattern PROGRAM =
             Pattern.compile(InstanceSelector.KEYWORD + "\\((" + InstanceSelector.PROGRAM_NAME + ")\\)");
 
@@ -42,6 +44,7 @@ public final class ClusterNames {
     private final int controllers;
     private final int instances;
     private final Optional<Application> application;
+    private final Map<String, NamedSelector> named;
 
     /**
      * Creates the names of a scenario.
@@ -56,9 +59,12 @@ public final class ClusterNames {
         this.controllers = controllers;
         this.instances = 0;
         this.application = Optional.empty();
+        this.named = Map.of();
     }
 
-    private ClusterNames(ClusterNames cluster, int instances, Optional<Application> application) {
+    private ClusterNames(
+            ClusterNames cluster, int instances, Optional<Application> application, Map<String, NamedSelector> named) {
+        this.named = named;
         this.application = application;
         this.internal = cluster.internal;
         this.partitions = cluster.partitions;
@@ -69,12 +75,75 @@ public final class ClusterNames {
 
     /** Returns a copy that also has the instances and the services of an application. */
     public ClusterNames with(Application tested) {
-        return new ClusterNames(this, tested.instances().size(), Optional.of(tested));
+        return new ClusterNames(this, tested.instances().size(), Optional.of(tested), named);
     }
 
     /** Returns a copy that accepts every instance, to avoid follow-up errors if the workload is invalid. */
     public ClusterNames withAnyInstances() {
-        return new ClusterNames(this, Integer.MAX_VALUE, Optional.empty());
+        return new ClusterNames(this, Integer.MAX_VALUE, Optional.empty(), named);
+    }
+
+    /** Returns a copy that also has these names of nodes. */
+    public ClusterNames with(List<NamedSelector> names) {
+        Map<String, NamedSelector> all = new LinkedHashMap<>(named);
+        names.forEach(name -> all.put(name.name(), name));
+        return new ClusterNames(this, instances, application, all);
+    }
+
+    /** Returns a copy that also has the names of a scenario's {@code nodes}. Each role may use the names before it. */
+    public ClusterNames withNodes(YamlValue nodes, ParseErrors errors) {
+        ClusterNames names = this;
+        for (Map.Entry<String, YamlValue> entry : nodes.map().entrySet()) {
+            ClusterNames earlier = names;
+            // Any broker replaces an invalid role, so that the uses of its name cause no follow-up errors.
+            Selector role = errors.read(() -> earlier.role(nodes.key(entry.getKey()), entry.getValue()))
+                    .orElse(new Selector.ByClusterRole(Selector.ClusterRole.ANY));
+            names = names.with(List.of(new NamedSelector(entry.getKey(), role)));
+        }
+        return names;
+    }
+
+    private Selector role(YamlValue name, YamlValue value) {
+        String text = name.text();
+        if (!text.matches(NameSyntax.NAME) || text.contains(LinkNames.TO)) {
+            throw name.error("'" + text + "' is not a valid name; a word such as slow or old-leader was expected,"
+                    + " without '" + LinkNames.TO + "'");
+        } else if (Selector.parse(text).isPresent() || RESERVED_WORDS.contains(text)) {
+            throw name.error("'" + text + "' already has a meaning in faults; choose another name");
+        }
+        Selector role = nodes(value);
+        if (role.parts().stream().anyMatch(NamedSelector.class::isInstance)) {
+            throw value.error("different names have different nodes; a role or an id was expected");
+        } else if (!EventSelector.rolesIn(List.of(role)).isEmpty()) {
+            throw value.error("the node of an event cannot have a name; only the fault that it triggers can use it");
+        }
+        return role;
+    }
+
+    /** Returns the names of the scenario's {@code nodes}, in the written order. */
+    public List<NamedSelector> named() {
+        return List.copyOf(named.values());
+    }
+
+    /** Returns the partition of a scenario that has exactly one. */
+    public Optional<String> onlyPartition() {
+        return partitions.size() == 1 ? partitions.stream().findFirst() : Optional.empty();
+    }
+
+    /** Reads the id of a broker, or a name of brokers. */
+    public Selector brokerOrName(YamlValue value) {
+        if (Node.idOf(value.text()).isPresent()) {
+            return new Selector.ById(broker(value));
+        } else if (brokers(value, "have replicas") instanceof NamedSelector name) {
+            return name;
+        }
+        throw value.error("the id or the name of a broker was expected; name the role, as in 'nodes: {slow: "
+                + value.text() + "}'");
+    }
+
+    /** Returns the name of the scenario's {@code nodes} that a value is, if it is one. */
+    public Optional<NamedSelector> name(YamlValue value) {
+        return Optional.ofNullable(named.get(value.text().trim()));
     }
 
     /** Returns the functions that look up each kind of name in {@link NameSyntax}, for {@link ParseErrors#check}. */
@@ -82,7 +151,13 @@ public final class ClusterNames {
         return Map.of(
                 NameSyntax.NODE.name(), value -> node(value.text(), value),
                 NameSyntax.NODE_OR_INSTANCE.name(), value -> nodeOrInstance(value.text(), value),
-                NameSyntax.MESSAGE_END.name(), this::messageEnd,
+                NameSyntax.MESSAGE_END.name(),
+                        value -> {
+                            if (name(value).isEmpty()) {
+                                messageEnd(value);
+                            }
+                        },
+                NameSyntax.BROKER.name(), this::brokerOrName,
                 NameSyntax.NODE_ID.name(), this::id,
                 NameSyntax.BROKER_ID.name(), this::broker,
                 NameSyntax.LINK.name(), this::link,
@@ -99,7 +174,7 @@ public final class ClusterNames {
         if (ends.length != 2) {
             throw link.error("'" + link.text() + "' is not a link; '2-to-1' or 'client-to-1' was expected");
         }
-        boolean isService = Selector.parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z][\\w-]*");
+        boolean isService = parse(ends[1]).isEmpty() && ends[1].matches("(?!client$)[a-z][\\w-]*");
         Selector to = node(isService ? "service(" + ends[1] + ")" : ends[1], link);
         return new Link(
                 ends[0].trim().equals(NameSyntax.CLIENTS)
@@ -234,7 +309,7 @@ public final class ClusterNames {
 
     /** Parses a selector, and reports errors at the position of {@code at}. */
     Selector node(String text, YamlValue at) {
-        Selector selector = Selector.parse(text)
+        Selector selector = parse(text)
                 .orElseThrow(() -> at.error("'" + text.trim() + "' is not a node; " + advice(text.trim(), at)));
         if (selector.isInstance()) {
             throw at.error("'" + selector + "' is not a node; " + InstanceSelector.USES);
@@ -254,6 +329,13 @@ public final class ClusterNames {
             throw at.error("'" + selector + "' chooses among brokers, and '" + other.excluded() + "' is a controller");
         }
         return selector;
+    }
+
+    private Optional<Selector> parse(String text) {
+        Matcher not = Pattern.compile("not\\((.*)\\)").matcher(text.trim());
+        return not.matches()
+                ? parse(not.group(1)).map(Selector.OtherThan::new)
+                : Optional.<Selector>ofNullable(named.get(text.trim())).or(() -> Selector.parse(text));
     }
 
     private String advice(String text, YamlValue at) {
@@ -280,13 +362,14 @@ public final class ClusterNames {
         Stream.of(Selector.ClusterRole.values())
                 .map(YamlValue::keyword)
                 .forEach(keyword -> forms.put(keyword, keyword));
+        named.keySet().forEach(name -> forms.put(name, name));
         if (at.path().endsWith(".from")) {
             forms.put(NameSyntax.CLIENTS, NameSyntax.CLIENTS);
         }
         return Suggestion.nearest(role, forms.keySet())
                 .map(keyword -> "did you mean '" + forms.get(keyword) + "'?")
-                .orElse(Selector.FORMS + (forms.containsKey(NameSyntax.CLIENTS) ? ", or client," : "")
-                        + " was expected");
+                .orElse((named.isEmpty() ? "" : "one of the names " + named.keySet() + ", ") + Selector.FORMS
+                        + (forms.containsKey(NameSyntax.CLIENTS) ? ", or client," : "") + " was expected");
     }
 
     private boolean exists(int id) {

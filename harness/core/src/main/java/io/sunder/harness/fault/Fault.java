@@ -55,6 +55,11 @@ public interface Fault {
         return this;
     }
 
+    /** Returns whether the fault ends without a heal, when its {@link Injection#isDone injection is done}. */
+    default boolean endsByItself() {
+        return false;
+    }
+
     /** Returns every node and role that the fault refers to. */
     default List<Selector> selectors() {
         List<Selector> selectors = new ArrayList<>();

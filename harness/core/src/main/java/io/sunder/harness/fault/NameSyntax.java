@@ -21,11 +21,14 @@ public final class NameSyntax {
     /** The end of a link that stands for all clients. */
     public static final String CLIENTS = "client";
 
+    /** A name of a scenario's {@code nodes}. */
+    static final String NAME = "[A-Za-z][A-Za-z0-9_-]*";
+
     private static final String ID = "(?:broker-|controller-)?[0-9]+";
     private static final String INSTANCE =
             InstanceSelector.KEYWORD + "\\((?:[0-9]+|" + InstanceSelector.PROGRAM_NAME + ")\\)";
     private static final String PARTITION_NAME = "[A-Za-z0-9._-]+-[0-9]+";
-    private static final String SELECTOR = "(?:not\\()*(?:" + ID
+    private static final String SELECTOR = "(?:not\\()*(?:" + ID + "|" + NAME
             + "|(?:" + keywords(Stream.of(PartitionRole.values()).map(YamlValue::keyword)) + ")\\(" + PARTITION_NAME
             + "\\)|(?:" + keywords(Stream.of(CoordinatorRole.values()).map(CoordinatorRole::keyword))
             + "|rack|service|event)\\([^()]+\\)|"
@@ -49,7 +52,7 @@ public final class NameSyntax {
 
     /** The sender or receiver of a message: a node that is given by its id or its name, or an instance. */
     public static final NamedSyntax MESSAGE_END =
-            new NamedSyntax("message-end", idOr(ID + "|" + INSTANCE, "the id of a node"));
+            new NamedSyntax("message-end", idOr(ID + "|" + NAME + "|" + INSTANCE, "the id of a node"));
 
     /** A node that is given by its id or its name, and not by a role. */
     public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
@@ -57,6 +60,9 @@ public final class NameSyntax {
     /** A broker that is given by its id or its name. */
     public static final NamedSyntax BROKER_ID =
             new NamedSyntax("broker-id", idOr("(?:broker-)?[0-9]+", "the id of a broker"));
+
+    /** A broker that is given by its id, or by a name of the scenario's {@code nodes}. */
+    public static final NamedSyntax BROKER = new NamedSyntax("broker", idOr("[0-9]+|" + NAME, "a broker"));
 
     /** The connections that one node, or the clients, open to another node. */
     public static final NamedSyntax LINK = new NamedSyntax(

@@ -23,12 +23,14 @@ public record PartitionTraffic(List<String> partitions, Roles roles, Replication
      */
     public static List<String> aimedAtBy(List<Selector> ends) {
         if (ends.stream()
+                .map(Selector::definition)
                 .anyMatch(end -> end.isController() || end.isService() || end instanceof Selector.ByCoordinator)) {
             return List.of();
         }
         return ends.stream()
-                .flatMap(end ->
-                        end instanceof Selector.ByPartitionRole role ? Stream.of(role.partition()) : Stream.empty())
+                .flatMap(end -> end.definition() instanceof Selector.ByPartitionRole role
+                        ? Stream.of(role.partition())
+                        : Stream.empty())
                 .distinct()
                 .toList();
     }

@@ -34,6 +34,7 @@ public interface Requirement {
         @Override
         public Optional<String> missingIn(Capabilities cluster) {
             return nodes.parts().stream()
+                    .map(Selector::definition)
                     .filter(node -> node instanceof Selector.ById byId && Node.Role.of(byId.id()) != Node.Role.BROKER)
                     .findFirst()
                     .map(node -> "a broker, not " + Node.nameOf(node.ids().get(0)));

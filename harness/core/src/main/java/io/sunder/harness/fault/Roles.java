@@ -68,6 +68,11 @@ public interface Roles {
         return OptionalInt.empty();
     }
 
+    /** Returns the nodes of a name, which its first use binds; see {@link NodeBindings}. Empty while it is unbound. */
+    default List<Integer> nodesOf(NamedSelector name) {
+        return List.of();
+    }
+
     /** Returns the brokers of a rack, in ascending order. */
     default List<Integer> rack(String name) {
         return List.of();

@@ -28,6 +28,7 @@ public sealed interface Selector
                 Selector.ByService,
                 Selector.ByRack,
                 Selector.ByClusterRole,
+                NamedSelector,
                 InstanceSelector,
                 EventSelector {
     /** The forms that {@link #parse} accepts, for messages and help. */
@@ -55,6 +56,16 @@ public sealed interface Selector
     /** Returns the members of a list, or else this selector alone. */
     default List<Selector> parts() {
         return List.of(this);
+    }
+
+    /** Returns the role that a name stands for, or else this selector. */
+    default Selector definition() {
+        return this;
+    }
+
+    /** Returns whether the selector draws among several candidates. */
+    default boolean isRandom() {
+        return false;
     }
 
     /** Returns whether the selector can select only controllers. */
@@ -170,6 +181,11 @@ public sealed interface Selector
         }
 
         @Override
+        public boolean isRandom() {
+            return parts.stream().anyMatch(Selector::isRandom);
+        }
+
+        @Override
         public boolean isInstance() {
             return parts.stream().allMatch(Selector::isInstance);
         }
@@ -198,6 +214,11 @@ public sealed interface Selector
             List<Integer> others =
                     roles.brokers().stream().filter(id -> !named.contains(id)).toList();
             return named.isEmpty() ? List.of() : draw(others, 1, random);
+        }
+
+        @Override
+        public boolean isRandom() {
+            return true;
         }
 
         @Override
@@ -232,6 +253,11 @@ public sealed interface Selector
         @Override
         public boolean isFollower() {
             return role != PartitionRole.LEADER && role != PartitionRole.LAST_IN_ISR;
+        }
+
+        @Override
+        public boolean isRandom() {
+            return role == PartitionRole.FOLLOWER || role == PartitionRole.ISR_FOLLOWER;
         }
 
         private static List<Integer> without(List<Integer> ids, int one) {
@@ -340,6 +366,11 @@ public sealed interface Selector
                 case MINORITY -> draw(brokers, (brokers.size() - 1) / 2, random);
                 case MAJORITY -> majority(brokers, random);
             };
+        }
+
+        @Override
+        public boolean isRandom() {
+            return role != ClusterRole.CONTROLLER;
         }
 
         private static List<Integer> standbys(Roles roles) {

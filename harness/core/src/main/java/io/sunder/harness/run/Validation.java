@@ -12,6 +12,7 @@ import io.sunder.harness.extension.BundledExtensions.Term;
 import io.sunder.harness.fault.Capabilities;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.run.plan.ClientChoice;
@@ -213,11 +214,12 @@ public final class Validation {
                                             "without " + spec.id(),
                                             one -> Adaptation.withSupportedFaults(one, note -> {}))
                                     : new Mismatch(problem)));
-            spec.anchor()
-                    .event()
+        }
+        for (ScheduleEntry entry : scenario.schedule().entries()) {
+            entry.event()
                     .flatMap(event -> whyNeverFires(event, scenario, cluster))
                     .ifPresent(
-                            reason -> found.add(new Mismatch(spec.describe() + " waits in vain, because " + reason)));
+                            reason -> found.add(new Mismatch(entry.describe() + " waits in vain, because " + reason)));
         }
         if (!cluster.has(Capability.SIMULATED_MACHINES)) {
             scenario.nemesis().stream()

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
  * @param run the run's settings outside the scenario
  */
 public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, String> run) {
+    /** The key under which a scenario with steps keeps its planned {@code faults} and limits. */
+    public static final String STEPS = "planned-steps";
+
     public RecordedSchedule {
         run = Map.copyOf(run);
     }

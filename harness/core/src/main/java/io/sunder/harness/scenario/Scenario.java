@@ -13,6 +13,7 @@ import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.random.NemesisKind;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.fault.random.RandomSchedule;
@@ -43,7 +44,7 @@ import org.apache.kafka.common.config.types.Password;
  * @param target the system under test, in the syntax of {@code --target}
  * @param seed the seed of all randomness in the run
  * @param requirements what must hold even though the configuration does not guarantee it
- * @param faults the schedule
+ * @param schedule the faults, the steps between them, and the names of their nodes
  * @param nemesis the generator of additional random faults, if any
  * @param expected the result with which a run passes
  */
@@ -57,13 +58,35 @@ public record Scenario(
         Limits limits,
         long seed,
         Requirements requirements,
-        List<FaultSpec> faults,
+        Schedule schedule,
         Optional<NemesisSpec> nemesis,
         ExpectedVerdict expected) {
     public Scenario {
         topics = List.copyOf(topics);
+    }
 
-        faults = List.copyOf(faults);
+    /** Returns the faults of the schedule, without its waits and heals. */
+    public List<FaultSpec> faults() {
+        return schedule.faults();
+    }
+
+    /** Returns whether the steps decide how long the workload runs, and the time limit is only their upper bound. */
+    public boolean endsWithSteps() {
+        return schedule.hasSteps()
+                && limits.afterLastHeal().isPresent()
+                && limits.time().equals(boundOfSteps());
+    }
+
+    private Duration boundOfSteps() {
+        return Limits.DEFAULT_TIME
+                .plus(schedule.longestTime(cluster.defaults().roleTimeout()))
+                .plus(limits.afterLastHeal().orElse(Duration.ZERO));
+    }
+
+    /** Returns a copy for which {@link #endsWithSteps} holds. It must have steps. */
+    Scenario endingWithSteps() {
+        return withLimits(limits.endingAfterLastHeal(limits.afterLastHeal().orElse(Duration.ZERO))
+                .withTime(boundOfSteps()));
     }
 
     /**
@@ -190,14 +213,26 @@ public record Scenario(
             Map<Percentile, Duration> maxSendLatency,
             int traceMb,
             boolean allowMissingEvidence) {
+        /** The time limit of a scenario that has no steps and sets none. */
+        static final Duration DEFAULT_TIME = Duration.ofSeconds(45);
+
         /** The {@code traceMb} of a trace that only the free disk limits. */
         public static final int UNLIMITED_TRACE = Integer.MAX_VALUE;
 
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
+            return withAfterLastHeal(Optional.of(delay));
+        }
+
+        /** Returns a copy whose workload does not end before the time limit. */
+        public Limits endingAtTimeLimit() {
+            return withAfterLastHeal(Optional.empty());
+        }
+
+        private Limits withAfterLastHeal(Optional<Duration> delay) {
             return new Limits(
                     time,
-                    Optional.of(delay),
+                    delay,
                     recovery,
                     minAcknowledged,
                     unavailable,
@@ -253,7 +288,7 @@ public record Scenario(
 
     /** Returns whether the scenario has or draws a fault that only a simulation can inject. */
     public boolean needsSimulation() {
-        return faults.stream().anyMatch(spec -> spec.fault().kind().needsSimulation())
+        return faults().stream().anyMatch(spec -> spec.fault().kind().needsSimulation())
                 || nemesis.stream()
                         .flatMap(spec -> spec.kinds().stream())
                         .anyMatch(kind -> kind.has(NemesisKind.Trait.NEEDS_SIMULATION));
@@ -275,7 +310,8 @@ public record Scenario(
     /** Returns the nodes and partitions that faults may refer to. */
     public ClusterNames names() {
         ClusterNames names = new ClusterNames(
-                partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers());
+                        partitions(), cluster.internalTopics(workload.kind()), cluster.brokers(), cluster.controllers())
+                .with(schedule.nodes());
         return workload.application().map(names::with).orElse(names);
     }
 
@@ -302,12 +338,12 @@ public record Scenario(
 
     /** Returns the details of one type among the possible effects of all faults. */
     public <T extends PossibleEffects.Detail> Stream<T> planned(Class<T> type) {
-        return faults.stream().flatMap(spec -> spec.effects().details(type));
+        return faults().stream().flatMap(spec -> spec.effects().details(type));
     }
 
     /** Returns how the nodes must be started for the faults. */
     public FaultSupport faultSupport() {
-        return faults.stream()
+        return faults().stream()
                 .flatMap(spec -> spec.fault().declaration().requirements(Requirement.Startup.class))
                 .map(Requirement.Startup::support)
                 .reduce(FaultSupport.none(), FaultSupport::and);
@@ -337,7 +373,7 @@ public record Scenario(
                         name, "random faults of the kind '" + kind.label() + "' need the workload 'application'");
             }
         }
-        List<FaultSpec> all = new ArrayList<>(faults);
+        List<FaultSpec> all = new ArrayList<>(faults());
         all.addAll(RandomSchedule.draw(nemesis.get(), partitions(), cluster.brokers(), limits.time(), random));
         return withFaults(all).withoutNemesis();
     }
@@ -354,7 +390,7 @@ public record Scenario(
                         .with(Workload.CONSUMER, SecretSettings.masked(workload.get(Workload.CONSUMER)))
                         .with(Workload.CLIENT, SecretSettings.maskedText(workload.get(Workload.CLIENT))))
                 .withTopics(topics.stream().map(TopicSpec::withoutSecrets).toList())
-                .withFaults(faults.stream().map(FaultSpec::withoutSecrets).toList());
+                .withFaults(faults().stream().map(FaultSpec::withoutSecrets).toList());
     }
 
     /** Throws a {@link ScenarioException} that lists the masked secrets, if there are any. */
@@ -383,7 +419,7 @@ public record Scenario(
         });
         topics.forEach(topic -> SecretSettings.missing(topic.config())
                 .forEach(name -> missing.add(name + " (in its topic " + topic.name() + ")")));
-        for (FaultSpec spec : faults) {
+        for (FaultSpec spec : faults()) {
             List<String> names = spec.effects()
                     .details(PossibleEffects.Settings.class)
                     .flatMap(settings -> SecretSettings.missing(settings.values()).stream())
@@ -403,12 +439,34 @@ public record Scenario(
 
     public Scenario withTarget(String target) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     public Scenario withCluster(ClusterSettings cluster) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with additional node properties. */
@@ -420,47 +478,114 @@ public record Scenario(
 
     public Scenario withWorkload(WorkloadSettings workload) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     public Scenario withLimits(Limits limits) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
     public Scenario withTimeLimit(Duration limit) {
         return withLimits(limits.withTime(limit))
-                .withFaults(faults.stream()
+                .withFaults(faults().stream()
                         .map(fault -> fault.withAnchor(fault.anchor().until(limit)))
                         .toList());
     }
 
+    /** Returns a copy with other faults; see {@link Schedule#withFaults}. */
     public Scenario withFaults(List<FaultSpec> faults) {
-        return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+        return withSchedule(schedule.withFaults(faults));
+    }
+
+    /** Returns a copy with another schedule. A time limit that was the bound of the steps follows the schedule. */
+    public Scenario withSchedule(Schedule other) {
+        Scenario changed = new Scenario(
+                name, about, target, cluster, topics, workload, limits, seed, requirements, other, nemesis, expected);
+        if (!endsWithSteps()) {
+            return changed;
+        } else if (other.hasSteps()) {
+            return changed.endingWithSteps();
+        }
+        return other.entries().isEmpty() ? changed.withLimits(limits.withTime(Limits.DEFAULT_TIME)) : changed;
     }
 
     public Scenario withTopics(List<TopicSpec> topics) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     public Scenario withName(String name) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy with further requirements. */
     public Scenario requiring(Requirements more) {
         Requirements both = requirements.and(more);
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, both, faults, nemesis, expected);
+                name, about, target, cluster, topics, workload, limits, seed, both, schedule, nemesis, expected);
     }
 
     public Scenario withSeed(long seed) {
         return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, faults, nemesis, expected);
+                name,
+                about,
+                target,
+                cluster,
+                topics,
+                workload,
+                limits,
+                seed,
+                requirements,
+                schedule,
+                nemesis,
+                expected);
     }
 
     /** Returns a copy without a random nemesis. */
@@ -475,7 +600,7 @@ public record Scenario(
                 limits,
                 seed,
                 requirements,
-                faults,
+                schedule,
                 Optional.empty(),
                 expected);
     }

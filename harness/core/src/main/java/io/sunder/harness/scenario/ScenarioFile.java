@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Topology;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.nemesis.ScheduleReader;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.io.yaml.ParseErrors;
@@ -104,7 +105,8 @@ public final class ScenarioFile {
      */
     static Scenario scenario(YamlValue root, boolean asPlanned) {
         ParseErrors errors = new ParseErrors();
-        Entries file = ScenarioSyntax.FILE.entries(root);
+        Entries written = ScenarioSyntax.FILE.entries(root);
+        Entries file = asPlanned ? withPlannedSteps(written) : written;
         Optional.ofNullable(file.byKey().get("workload")).ifPresent(WorkloadParser::requireInstalled);
         var name = errors.read(() -> name(file.required("name")));
         ClusterSettings cluster = cluster(file, errors);
@@ -116,17 +118,28 @@ public final class ScenarioFile {
         var expect = errors.read(() -> ExpectedVerdict.parse(file.required("expect")));
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
-        Duration timeLimit = errors.read(() -> file.duration("time-limit")).orElse(NO_TIME_LIMIT);
-        ClusterNames names = names(TopicSpec.partitionsOf(topicList, required, cluster), workload, cluster);
-        var faults = Optional.ofNullable(file.byKey().get("faults"))
-                .flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
+        Optional<YamlValue> faults = Optional.ofNullable(file.byKey().get("faults"));
+        // Random faults are spread over the time limit, so with them it cannot be a mere bound.
+        boolean endsWithSteps = faults.filter(ScheduleReader::hasSteps).isPresent()
+                && !file.byKey().containsKey("time-limit")
+                && !file.byKey().containsKey("nemesis");
+        Duration timeLimit = errors.read(() -> file.duration("time-limit"))
+                .filter(limit -> !endsWithSteps)
+                .orElse(NO_TIME_LIMIT);
+        ClusterNames ofCluster = names(TopicSpec.partitionsOf(topicList, required, cluster), workload, cluster);
+        ClusterNames names = Optional.ofNullable(file.byKey().get("nodes"))
+                .filter(YamlValue::isMap)
+                .map(nodes -> ofCluster.withNodes(nodes, errors))
+                .orElse(ofCluster);
+        var schedule =
+                faults.flatMap(list -> errors.read(() -> new ScheduleReader(names, timeLimit, asPlanned).read(list)));
         var nemesis = errors.read(() -> file.find("nemesis").map(one -> NemesisSpec.read(one, timeLimit)));
         errors.check(root, ScenarioSyntax.FILE, names.resolvers());
         if (!errors.isEmpty()) {
             TargetErrors.addTo(errors, file, cluster);
         }
         errors.throwAny();
-        return new Scenario(
+        Scenario scenario = new Scenario(
                 name.orElseThrow(),
                 file.text("about", "").strip(),
                 target(file.required("target")),
@@ -136,9 +149,25 @@ public final class ScenarioFile {
                 limits(file, cluster.defaults()),
                 file.number("seed"),
                 RequirementsSyntax.parse(file),
-                faults.orElse(List.of()),
+                schedule.orElse(new Schedule(names.named(), List.of())),
                 nemesis.orElseThrow(),
                 expect.orElseThrow());
+        return endsWithSteps
+                ? scenario.withTimeLimit(scenario.endingWithSteps().limits().time())
+                        .endingWithSteps()
+                : scenario;
+    }
+
+    /** The planned steps of a recorded schedule replace its faults and its time limit. */
+    private static Entries withPlannedSteps(Entries file) {
+        Map<String, YamlValue> entries = new HashMap<>(file.byKey());
+        YamlValue steps = entries.get(RecordedSchedule.STEPS);
+        if (steps != null) {
+            entries.remove("time-limit");
+            entries.putAll(
+                    steps.entries("faults", "time-limit", "after-last-heal").byKey());
+        }
+        return new Entries(file.owner(), file.syntax(), entries);
     }
 
     private static WorkloadSettings workload(Entries file, String expected) {

@@ -6,10 +6,12 @@ import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.TargetFile;
+import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.nemesis.ScheduleReader;
 import io.sunder.harness.fault.random.NemesisSpec;
 import io.sunder.harness.io.yaml.ChoiceSyntax;
 import io.sunder.harness.io.yaml.DictionarySyntax;
+import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.JsonSchemaWriter;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.ListSyntax;
@@ -50,6 +52,15 @@ public final class ScenarioSyntax {
             key("target-broker", IMAGE, "The image of the built-in broker."),
             key("toxiproxy", IMAGE, "The image of Toxiproxy."));
 
+    private static final Syntax NODE_NAMES = ChoiceSyntax.mappingOr(
+            DictionarySyntax.of(NameSyntax.NODES),
+            new ScalarSyntax(
+                    value -> {
+                        throw value.error(
+                                "names such as {slow: follower(orders-0)} were expected; the number of brokers is 'brokers'");
+                    },
+                    schema -> schema.putObject("not")));
+
     static final MappingSyntax SECURITY = MappingSyntax.of(
             key(
                             "tls",
@@ -73,14 +84,13 @@ public final class ScenarioSyntax {
 
     static final MappingSyntax FILE = MappingSyntax.of(
             key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
-                    .required(),
+                    .orElse("unnamed"),
             key("about", ScalarSyntax.TEXT, "A description.").withSynonyms("description"),
             key("target", TARGET, "The system under test: kafka:VERSION, kafka-home:DIR, a target file, and others.")
                     .orElse("kafka")
                     .withSynonyms("version", "kafka", "kafka-version"),
             key("brokers", ScalarSyntax.integer(1, MAX_BROKERS), "The number of brokers. Their ids start at 1.")
-                    .orElse(3)
-                    .withSynonyms("nodes"),
+                    .orElse(3),
             key(
                             "controllers",
                             ScalarSyntax.integer(1, MAX_CONTROLLERS),
@@ -112,10 +122,16 @@ public final class ScenarioSyntax {
                     "The topics. The default is orders, with 2 partitions, 3 replicas and min.insync.replicas 2, unless 'properties' give other defaults."),
             key("workload", WorkloadParser.SYNTAX, "The clients, and what they do.")
                     .withSynonyms("load", "clients"),
-            key("faults", ScheduleReader.SYNTAX, "The faults to inject.").withSynonyms("schedule", "steps", "toxics"),
+            key("nodes", NODE_NAMES, "Names for the nodes of faults and waits, as in {slow: follower(orders-0)}.")
+                    .withSynonyms("roles", "names"),
+            key("faults", ScheduleReader.SYNTAX, "The faults to inject, and the waits and heals between them.")
+                    .withSynonyms("schedule", "steps", "toxics"),
             key("nemesis", NemesisSpec.SYNTAX, "Random faults, in addition to 'faults'."),
-            key("time-limit", ScalarSyntax.DURATION, "How long clients and faults run.")
-                    .orElse("45s")
+            key(
+                            "time-limit",
+                            ScalarSyntax.DURATION,
+                            "How long clients and faults run. By default, a scenario with steps ends with them.")
+                    .orElse(DurationText.format(Scenario.Limits.DEFAULT_TIME))
                     .withSynonyms("duration", "time", "timeout", "length"),
             key("after-last-heal", ScalarSyntax.DURATION, "Ends the workload this long after the last heal."),
             key(
@@ -164,6 +180,7 @@ public final class ScenarioSyntax {
             option("ready-timeout"),
             // These occur only in a run's schedule.yaml.
             KeySyntax.internal("run", DictionarySyntax.of(ScalarSyntax.TEXT)),
+            KeySyntax.internal(RecordedSchedule.STEPS, Syntax.ANY),
             KeySyntax.internal("not-injected", Syntax.ANY));
 
     private ScenarioSyntax() {}

@@ -1,6 +1,7 @@
 package io.sunder.harness.scenario;
 
 import io.sunder.harness.broker.Security;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
@@ -78,6 +79,7 @@ public final class ScenarioWriter {
      */
     public static String textWithSecrets(Scenario scenario, Map<String, String> partitions) {
         Map<String, Object> entries = entries(scenario, faults(scenario));
+        entries.computeIfPresent("nodes", (key, nodes) -> renamed(nodes, partitions));
         entries.computeIfPresent("faults", (key, faults) -> renamed(faults, partitions));
         return yaml(entries);
     }
@@ -97,9 +99,24 @@ public final class ScenarioWriter {
     }
 
     private static List<Map<String, Object>> faults(Scenario scenario) {
-        return scenario.faults().stream()
-                .map(fault -> fault.yaml(scenario.limits().time()))
+        return scenario.schedule().entries().stream()
+                .map(entry -> entry.yaml(scenario.limits().time()))
                 .toList();
+    }
+
+    private static Optional<Map<String, Object>> nodes(Scenario scenario) {
+        Map<String, Object> roles = new LinkedHashMap<>();
+        for (NamedSelector name : scenario.schedule().nodes()) {
+            roles.put(name.name(), name.role().yaml());
+        }
+        return YamlMapping.unless(Map.of(), roles);
+    }
+
+    /** Returns the masked {@code faults} of a scenario, and the keys that end its workload. */
+    public static Map<String, Object> steps(Scenario scenario) {
+        Map<String, Object> entries = entries(scenario, faults(scenario.withoutSecrets()));
+        entries.keySet().retainAll(List.of("time-limit", "after-last-heal", "faults"));
+        return entries;
     }
 
     /** Returns the masked YAML with other faults (see {@link FaultSpec#yaml}), followed by {@code more} entries. */
@@ -150,7 +167,9 @@ public final class ScenarioWriter {
                 "workload",
                 WorkloadParser.entries(scenario.workload()),
                 "time-limit",
-                limits.time(),
+                Optional.of(limits.time())
+                        .filter(time ->
+                                !scenario.endsWithSteps() || scenario.nemesis().isPresent()),
                 "after-last-heal",
                 limits.afterLastHeal(),
                 "recovery-limit",
@@ -173,6 +192,8 @@ public final class ScenarioWriter {
                 Optional.of(scenario.requirements().written()).filter(words -> !words.isEmpty()),
                 "contract",
                 sorted(scenario.requirements().assumed()),
+                "nodes",
+                nodes(scenario),
                 "faults",
                 faults,
                 "nemesis",

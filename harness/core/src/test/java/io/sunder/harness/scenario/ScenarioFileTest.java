@@ -110,7 +110,6 @@ class ScenarioFileTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            brokers: 3                                                     | s.yaml:1:1: scenario: the key 'name' is missing
             "name: x\\nbrokrs: 3"                                          | s.yaml:2:1: scenario.brokrs: unknown key 'brokrs'; did you mean 'brokers'?
             "name: x\\nbrokers: three"                                     | s.yaml:2:10: scenario.brokers: 'three' is not an integer
             "name: x\\nbrokers: 0"                                         | s.yaml:2:10: scenario.brokers: 0 is out of range

@@ -8,6 +8,7 @@ import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.NemesisEvent.PendingClient;
+import io.sunder.histories.history.event.StepEvent;
 import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
@@ -162,7 +163,9 @@ public final class ProgressTracker implements HistoryVisitor {
                 period.restart(event);
             }
         } else if (value != null
-                && !(value instanceof NemesisEvent.TraceCompleted || value instanceof MissingEvidence)) {
+                && !(value instanceof NemesisEvent.TraceCompleted
+                        || value instanceof MissingEvidence
+                        || value instanceof StepEvent)) {
             if (!(value instanceof NemesisEvent.HarnessPause) && awaited.isPresent()) {
                 endOutage();
             }

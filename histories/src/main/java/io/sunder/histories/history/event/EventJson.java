@@ -58,6 +58,7 @@ public final class EventJson {
         fields.remove("f");
         if (event instanceof Note
                 || event instanceof MissingEvidence
+                || event instanceof StepEvent
                 || event instanceof ClientsAwaited
                 || event instanceof HarnessPause
                 || event instanceof TraceCompleted) {
@@ -155,6 +156,10 @@ public final class EventJson {
             return Optional.of(StrictJson.read(timed, VALUE, HarnessPause.class));
         } else if (f.equals(TraceCompleted.F) && (isNote || value.has("checksum"))) {
             return Optional.of(StrictJson.read(value, VALUE, TraceCompleted.class));
+        } else if (f.equals(StepEvent.NameBound.F) && isNote) {
+            return Optional.of(StrictJson.read(value, VALUE, StepEvent.NameBound.class));
+        } else if (f.equals(StepEvent.Waited.F) && isNote) {
+            return Optional.of(StrictJson.read(value, VALUE, StepEvent.Waited.class));
         } else if (f.equals(ClientsAwaited.F) && (value.has("pending") || value.has("problems"))) {
             if (!StrictJson.list(value, "problems", String.class).isEmpty()) {
                 throw new MalformedEventException(

@@ -8,6 +8,7 @@ import java.util.List;
 /** An event of the process {@code nemesis}: a phase of a fault, or a note on the run. */
 public sealed interface NemesisEvent extends RunEvent
         permits FaultEvent,
+                StepEvent,
                 MissingEvidence,
                 NemesisEvent.Note,
                 NemesisEvent.ClientsAwaited,

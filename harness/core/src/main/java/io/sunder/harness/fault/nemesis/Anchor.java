@@ -46,6 +46,14 @@ public sealed interface Anchor {
         }
     }
 
+    /** Injects when the entry before the fault is over. See {@link StepSequence}. */
+    record Step() implements Anchor {
+        @Override
+        public void putInto(Map<String, Object> entry, Duration timeLimit) {
+            // A step is an entry without a trigger.
+        }
+    }
+
     /** Injects at a fixed time after the start of the workload. */
     record At(Duration time) implements Anchor {
         @Override

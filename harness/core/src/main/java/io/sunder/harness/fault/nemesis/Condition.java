@@ -2,7 +2,9 @@ package io.sunder.harness.fault.nemesis;
 
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultException;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Roles;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.YamlMapping;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ public sealed interface Condition
                 Condition.Witnessed,
                 Condition.Healed,
                 Condition.AllHealed,
+                ReplicaCondition,
                 EventCondition {
     /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
     Map<String, Object> yaml();
@@ -40,11 +43,46 @@ public sealed interface Condition
     /** Starts watching the condition. Changes are relative to the state that is first observed. */
     Watch watch(RunState run);
 
+    /** Like {@link #watch}, for a wait: what the condition counts, it counts from now. */
+    default Watch watchFromNow(RunState run) {
+        return watch(run);
+    }
+
+    /** Returns whether the condition is a change of the cluster's state, which a watch misses if it starts later. */
+    default boolean isChange() {
+        return false;
+    }
+
     /** Polls a condition. Not thread-safe. */
     @FunctionalInterface
     interface Watch {
         /** Returns a description of the observation if the condition holds now. */
         Optional<String> poll();
+
+        /** Describes the condition, if the watch knows more about it than its text says, such as a name's node. */
+        default Optional<String> awaited() {
+            return Optional.empty();
+        }
+
+        /** Describes what is observed while the condition does not hold. */
+        default Optional<String> instead() {
+            return Optional.empty();
+        }
+
+        /** Returns a watch that polls this one, and takes its {@link #instead} from a supplier. */
+        default Watch orElse(Supplier<String> observation) {
+            return new Watch() {
+                @Override
+                public Optional<String> poll() {
+                    return Watch.this.poll();
+                }
+
+                @Override
+                public Optional<String> instead() {
+                    return Optional.of(observation.get());
+                }
+            };
+        }
 
         /** Returns whether the next poll is due at once, because the awaited step has occurred. Does not block. */
         default boolean hasFired() {
@@ -83,6 +121,20 @@ public sealed interface Condition
             return faults.apply(id).filter(found -> found.fault().isEmpty()).isPresent();
         }
 
+        /** Returns the nodes of an id or a name; none while a name cannot be bound. */
+        List<Integer> nodesOf(Selector node) {
+            return node instanceof NamedSelector name ? roles.nodesOf(name) : node.ids();
+        }
+
+        /** Describes the leader and the ISR of a partition. */
+        String describe(String partition) {
+            OptionalInt leader = roles.leader(partition);
+            return leader.isEmpty()
+                    ? partition + " has no leader"
+                    : "broker " + leader.getAsInt() + " leads " + partition + ", and the ISR is "
+                            + roles.isr(partition);
+        }
+
         private Optional<InjectedFault> injected(String id) {
             return faults.apply(id).filter(found -> found.fault().isPresent());
         }
@@ -116,6 +168,14 @@ public sealed interface Condition
         }
 
         @Override
+        public Watch watchFromNow(RunState run) {
+            long before = run.progress().acknowledged();
+            return new Acked(before + Math.min(sends, Long.MAX_VALUE - before))
+                    .watch(run)
+                    .orElse(() -> (run.progress().acknowledged() - before) + " were acknowledged");
+        }
+
+        @Override
         public String toString() {
             return sends + " acknowledged sends";
         }
@@ -130,10 +190,11 @@ public sealed interface Condition
 
         @Override
         public Watch watch(RunState run) {
-            return () -> run.isShrunk(partition)
+            Watch watch = () -> run.isShrunk(partition)
                     ? Optional.of(
                             "the ISR of " + partition + " is " + run.roles().isr(partition))
                     : Optional.empty();
+            return watch.orElse(() -> run.describe(partition));
         }
 
         @Override
@@ -152,7 +213,7 @@ public sealed interface Condition
         @Override
         public Watch watch(RunState run) {
             AtomicBoolean shrunkBefore = new AtomicBoolean();
-            return () -> {
+            Watch watch = () -> {
                 if (run.isShrunk(partition) || run.isLeaderless(partition)) {
                     shrunkBefore.set(true);
                     return Optional.empty();
@@ -165,6 +226,12 @@ public sealed interface Condition
                         ? Optional.of("the ISR of " + partition + " is " + isr + " again")
                         : Optional.empty();
             };
+            return watch.orElse(() -> shrunkBefore.get() ? run.describe(partition) : "it had not shrunk");
+        }
+
+        @Override
+        public boolean isChange() {
+            return true;
         }
 
         @Override
@@ -183,7 +250,7 @@ public sealed interface Condition
         @Override
         public Watch watch(RunState run) {
             AtomicReference<OptionalInt> first = new AtomicReference<>(OptionalInt.empty());
-            return () -> {
+            Watch watch = () -> {
                 OptionalInt now = run.roles().leader(partition);
                 OptionalInt initial = Objects.requireNonNull(first.get());
                 if (now.isEmpty() || initial.isEmpty()) {
@@ -195,6 +262,12 @@ public sealed interface Condition
                         : Optional.of(
                                 partition + " is led by " + now.getAsInt() + ", initially by " + initial.getAsInt());
             };
+            return watch.orElse(() -> run.describe(partition));
+        }
+
+        @Override
+        public boolean isChange() {
+            return true;
         }
 
         @Override
@@ -207,10 +280,10 @@ public sealed interface Condition
      * A follower lags by more than {@code over} records; an empty {@code replica} means any follower. The lag of a
      * follower that is down is computed from its last reported end offset.
      */
-    record Lag(String partition, OptionalInt replica, long over) implements Condition {
+    record Lag(String partition, Optional<Selector> replica, long over) implements Condition {
         @Override
         public Map<String, Object> yaml() {
-            Optional<Integer> id = replica.stream().boxed().findFirst();
+            Optional<Object> id = replica.map(Selector::yaml);
             return YamlMapping.of("lag", YamlMapping.of("partition", partition, "over", over, "replica", id));
         }
 
@@ -220,7 +293,8 @@ public sealed interface Condition
                 OptionalInt leader = run.roles().leader(partition);
                 return run.roles().replicas(partition).stream()
                         .filter(id -> leader.isPresent() && id != leader.getAsInt())
-                        .filter(id -> replica.isEmpty() || replica.getAsInt() == id)
+                        .filter(id ->
+                                replica.isEmpty() || run.nodesOf(replica.get()).contains(id))
                         .filter(id -> run.progress().lag(partition, id).orElse(0) > over)
                         .findFirst()
                         .map(id -> "broker-" + id + " lags by "
@@ -231,7 +305,9 @@ public sealed interface Condition
         @Override
         public String toString() {
             return "a lag of more than " + over + " records of "
-                    + (replica.isPresent() ? "broker-" + replica.getAsInt() : "a follower") + " of " + partition;
+                    + replica.map(one -> one instanceof NamedSelector ? one.toString() : "broker-" + one)
+                            .orElse("a follower")
+                    + " of " + partition;
         }
     }
 

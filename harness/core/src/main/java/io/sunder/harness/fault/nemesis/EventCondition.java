@@ -93,6 +93,24 @@ public record EventCondition(EventFilter filter, int nth, Optional<After> after,
         return EventWatch.start(this, run);
     }
 
+    /** A message is no change, and an early watch would hold it back at its link. */
+    @Override
+    public boolean isChange() {
+        return after.isEmpty() && maxWait.isEmpty() && !filter.kind().isMessage();
+    }
+
+    /** Returns a copy with ids in place of names, or empty while a name cannot be bound. */
+    Optional<EventCondition> withIds(RunState run) {
+        Optional<EventCondition> earlier = earlierEvent().flatMap(event -> event.withIds(run));
+        if (earlier.isEmpty() && earlierEvent().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<After> start = earlier.map(
+                        event -> new After(event, after.orElseThrow().delay()))
+                .or(() -> after);
+        return filter.withIds(run.roles()).map(bound -> new EventCondition(bound, nth, start, maxWait));
+    }
+
     @Override
     public String toString() {
         return (nth == 1 ? "" : "occurrence " + nth + " of ") + "the event " + filter

@@ -5,6 +5,8 @@ import static io.sunder.harness.io.yaml.KeySyntax.key;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.fault.NamedSelector;
+import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType.ListenerType;
@@ -33,8 +36,15 @@ import org.apache.kafka.common.protocol.Errors;
  * Selects protocol events. An empty text, or an absent role, matches every event.
  *
  * @param nodes the required node or instance of each role
+ * @param names the roles whose nodes have names, which {@link #withIds} replaces before any event is matched
  */
-public record EventFilter(Kind kind, String api, String error, String partition, Map<Role, Integer> nodes) {
+public record EventFilter(
+        Kind kind,
+        String api,
+        String error,
+        String partition,
+        Map<Role, Integer> nodes,
+        Map<Role, NamedSelector> names) {
     static final List<KeySyntax> KEYS = List.of(
             key("is", ScalarSyntax.constants(Kind.class, "is not a protocol event"), "The type of event.")
                     .required()
@@ -49,8 +59,8 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                     .withSynonyms("from"),
             key("receiver", NameSyntax.MESSAGE_END, "The node or instance that receives the message.")
                     .withSynonyms("to"),
-            key("leader", NameSyntax.BROKER_ID, "The leader of the partition."),
-            key("broker", NameSyntax.BROKER_ID, "The broker that the event is about.")
+            key("leader", NameSyntax.BROKER, "The leader of the partition."),
+            key("broker", NameSyntax.BROKER, "The broker that the event is about.")
                     .withSynonyms("replica", "follower"));
 
     /** The APIs that both clients and brokers send to brokers. */
@@ -59,19 +69,36 @@ public record EventFilter(Kind kind, String api, String error, String partition,
 
     public EventFilter {
         nodes = Map.copyOf(nodes);
+        names = Map.copyOf(names);
+    }
+
+    /** Returns a copy with ids in place of the names, or empty unless each name has exactly one node. */
+    Optional<EventFilter> withIds(Roles roles) {
+        Map<Role, Integer> all = new EnumMap<>(Role.class);
+        all.putAll(nodes);
+        for (Role role : Role.values()) {
+            if (names.containsKey(role)) {
+                List<Integer> ids = roles.nodesOf(names.get(role));
+                if (ids.size() != 1) {
+                    return Optional.empty();
+                }
+                all.put(role, ids.get(0));
+            }
+        }
+        return Optional.of(new EventFilter(kind, api, error, partition, all, Map.of()));
     }
 
     /** Returns a filter for all events of a kind. */
     public static EventFilter of(Kind kind) {
-        return new EventFilter(kind, "", "", "", Map.of());
+        return new EventFilter(kind, "", "", "", Map.of(), Map.of());
     }
 
     public static EventFilter request(String api) {
-        return new EventFilter(Kind.REQUEST, api, "", "", Map.of());
+        return new EventFilter(Kind.REQUEST, api, "", "", Map.of(), Map.of());
     }
 
     public static EventFilter response(String api, String error) {
-        return new EventFilter(Kind.RESPONSE, api, error, "", Map.of());
+        return new EventFilter(Kind.RESPONSE, api, error, "", Map.of(), Map.of());
     }
 
     /**
@@ -93,14 +120,14 @@ public record EventFilter(Kind kind, String api, String error, String partition,
     }
 
     public EventFilter on(String newPartition) {
-        return new EventFilter(kind, api, error, newPartition, nodes);
+        return new EventFilter(kind, api, error, newPartition, nodes, names);
     }
 
     public EventFilter with(Role role, int node) {
         Map<Role, Integer> more = new EnumMap<>(Role.class);
         more.putAll(nodes);
         more.put(role, node);
-        return new EventFilter(kind, api, error, partition, more);
+        return new EventFilter(kind, api, error, partition, more, names);
     }
 
     /** Reads the {@link #KEYS}, and refuses those that no event of the kind can match. */
@@ -110,9 +137,13 @@ public record EventFilter(Kind kind, String api, String error, String partition,
         requireApplicable(entries, "error", kind == Kind.RESPONSE);
         requireApplicable(entries, "partition", kind.isMessage() || kind.roles().contains(Role.LEADER));
         Map<Role, Integer> nodes = new EnumMap<>(Role.class);
+        Map<Role, NamedSelector> named = new EnumMap<>(Role.class);
         for (Role role : Role.values()) {
             requireApplicable(entries, YamlValue.keyword(role), kind.roles().contains(role));
-            entries.find(YamlValue.keyword(role)).ifPresent(node -> nodes.put(role, names.messageEnd(node)));
+            entries.find(YamlValue.keyword(role))
+                    .ifPresent(node -> names.name(node)
+                            .ifPresentOrElse(
+                                    name -> named.put(role, name), () -> nodes.put(role, names.messageEnd(node))));
         }
         Role client = kind == Kind.REQUEST ? Role.SENDER : Role.RECEIVER;
         nodes.forEach((role, id) -> {
@@ -128,7 +159,8 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                 entries.find("api").map(EventFilter::api).orElse(""),
                 entries.find("error").map(EventFilter::error).orElse(""),
                 entries.find("partition").map(names::observedPartition).orElse(""),
-                nodes);
+                nodes,
+                named);
     }
 
     private static void requireApplicable(Entries entries, String key, boolean applicable) {
@@ -201,6 +233,7 @@ public record EventFilter(Kind kind, String api, String error, String partition,
                 .forEach(role -> entries.put(
                         YamlValue.keyword(role),
                         Selector.of(List.of(nodes.get(role))).yaml()));
+        new TreeMap<>(names).forEach((role, name) -> entries.put(YamlValue.keyword(role), name.yaml()));
         return entries;
     }
 

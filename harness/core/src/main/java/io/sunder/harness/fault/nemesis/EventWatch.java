@@ -24,13 +24,16 @@ import org.jspecify.annotations.Nullable;
  * a message that is still at its link, the link keeps it until this watch is closed.
  */
 final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
-    private final EventCondition condition;
+    /** Has ids in place of its names before the subscription begins. */
+    private volatile EventCondition condition;
+
     private final Condition.RunState run;
     /** The watch of an {@code after} that is no event. An earlier event is counted here, so that none is missed. */
     private final Optional<Condition.Watch> start;
 
     private final CompletableFuture<Handling> closed = new CompletableFuture<>();
     private Optional<EventFeed.Subscription> subscription = Optional.empty();
+    private boolean awaitsNames;
 
     // The feed's lock guards the counts.
     private int earlierEvents;
@@ -60,13 +63,20 @@ final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
     }
 
     private void subscribe() {
-        subscription = Optional.of(run.progress().subscribe(this));
+        Optional<EventCondition> bound = condition.withIds(run);
+        awaitsNames = bound.isEmpty();
+        if (bound.isPresent()) {
+            condition = bound.get();
+            subscription = Optional.of(run.progress().subscribe(this));
+        }
     }
 
     @Override
     public Optional<String> poll() {
         if (countsFrom == null && start.flatMap(Condition.Watch::poll).isPresent()) {
             startCounting();
+            subscribe();
+        } else if (awaitsNames) {
             subscribe();
         }
         Duration from = countsFrom;

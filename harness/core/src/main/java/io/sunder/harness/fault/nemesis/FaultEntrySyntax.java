@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -32,8 +33,13 @@ import tools.jackson.databind.node.ObjectNode;
 record FaultEntrySyntax(MappingSyntax common) implements Syntax {
     private static final String COMMAND = CommandFault.KIND.name();
 
+    /** An entry has at most one of these keys. Without any, it is a step. */
+    static final List<String> TRIGGERS = List.of("at", "after", "when");
+
     /** Keys under which users name the kind, as other tools have it. */
     private static final List<String> KIND_SYNONYMS = List.of("type", "kind", "fault", "action");
+
+    private static final List<String> WAIT_SYNONYMS = List.of("sleep", "await", "wait-for", "wait-until");
 
     /** Returns the kinds whose keys an entry has. */
     static List<FaultKind> kinds(YamlValue entry) {
@@ -68,7 +74,7 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
     private MappingSyntax with(Stream<KeySyntax> more) {
         Map<String, KeySyntax> byName = new LinkedHashMap<>();
         Stream.concat(common.keys().stream(), more).forEach(key -> byName.put(key.name(), key));
-        return new MappingSyntax(List.copyOf(byName.values()), Optional.empty(), common.choices());
+        return MappingSyntax.of(List.copyOf(byName.values()));
     }
 
     /** Returns the key that was probably meant as the kind, in an entry that has no known kind. */
@@ -100,7 +106,9 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
         } else if (kinds.isEmpty()) {
             checkUnknownKind(entry, check);
         }
-        check.check(entry, of(entry));
+        MappingSyntax keys = of(entry);
+        boolean isStep = TRIGGERS.stream().noneMatch(keys.entries(entry).byKey()::containsKey);
+        check.check(entry, isStep ? keys : keys.exactlyOne(TRIGGERS.toArray(String[]::new)));
     }
 
     private void checkUnknownKind(YamlValue entry, SyntaxCheck check) {
@@ -116,6 +124,10 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
             FaultKind kind = named.stream().findFirst().orElse(FaultKinds.ALL.get(0));
             check.report(entry.key(name)
                     .error("unknown key '" + name + "'; the kind is itself the key, as in " + example(kind)));
+            return;
+        }
+        if (WAIT_SYNONYMS.contains(name)) {
+            check.report(entry.key(name).error("unknown key '" + name + "'; did you mean 'wait', as in 'wait: 2s'?"));
             return;
         }
         Optional<String> missing = BundledExtensions.whyMissing(Term.FAULT, name);
@@ -149,9 +161,19 @@ record FaultEntrySyntax(MappingSyntax common) implements Syntax {
         Stream<KeySyntax> ofShortCommand = CommandFault.KEYS.stream()
                 .filter(key -> !common.resembles(key.name()))
                 .map(key -> key(key.name(), key.syntax(), key.description()).needing(COMMAND));
-        return with(Stream.concat(FaultKinds.ALL.stream().map(FaultEntrySyntax::documented), ofShortCommand))
+        ObjectNode json = with(Stream.concat(FaultKinds.ALL.stream().map(FaultEntrySyntax::documented), ofShortCommand))
                 .exactlyOne(FaultKinds.ALL.stream().map(FaultKind::name).toArray(String[]::new))
                 .jsonSchema(writer);
+        for (String trigger : TRIGGERS) {
+            ArrayNode others = json.withObjectProperty("dependencies")
+                    .putObject(trigger)
+                    .putObject("not")
+                    .putArray("anyOf");
+            TRIGGERS.stream()
+                    .filter(other -> !other.equals(trigger))
+                    .forEach(other -> others.addObject().putArray("required").add(other));
+        }
+        return json;
     }
 
     private static KeySyntax documented(FaultKind kind) {

@@ -6,8 +6,11 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Roles;
 import io.sunder.histories.history.event.FaultEvent;
+import io.sunder.histories.history.event.NemesisEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +32,7 @@ public final class FaultScheduler implements AutoCloseable {
     private final List<ScheduledFault> faults;
 
     private final Function<FaultSpec, ScheduledFault> factory;
+    private final Optional<StepSequence> steps;
     private final NemesisClock clock;
     private volatile boolean stopped;
 
@@ -36,6 +40,9 @@ public final class FaultScheduler implements AutoCloseable {
     @FunctionalInterface
     public interface EventLog {
         void record(FaultEvent event);
+
+        /** Records an event of the steps. The log of faults alone ignores it. */
+        default void note(NemesisEvent event) {}
 
         /** Returns the index that the next event of the history will get, or empty if events are recorded later. */
         default OptionalLong nextIndex() {
@@ -46,7 +53,7 @@ public final class FaultScheduler implements AutoCloseable {
     /**
      * Creates a scheduler. Nothing is injected before {@link #start}.
      *
-     * @param schedule the faults; those with {@code at: start} are left to {@link StartFaults}
+     * @param schedule the faults and steps; those with {@code at: start} are left to {@link StartFaults}
      * @param preparation resolves a fault's targets when it is due; returns empty while no node has a required role
      * @param roles the cluster state for conditions about partitions
      * @param progress the workload state for the other conditions
@@ -55,7 +62,7 @@ public final class FaultScheduler implements AutoCloseable {
      * @param random returns a new generator for a fault id; equal ids give equal sequences
      */
     public FaultScheduler(
-            List<FaultSpec> schedule,
+            List<? extends ScheduleEntry> schedule,
             BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> preparation,
             Roles roles,
             RunProgress progress,
@@ -67,7 +74,7 @@ public final class FaultScheduler implements AutoCloseable {
 
     FaultScheduler(
             NemesisClock clock,
-            List<FaultSpec> schedule,
+            List<? extends ScheduleEntry> schedule,
             BiFunction<Fault, Supplier<RandomGenerator>, Optional<Prepared>> preparation,
             Roles roles,
             RunProgress progress,
@@ -84,14 +91,25 @@ public final class FaultScheduler implements AutoCloseable {
                 run,
                 log,
                 clock);
-        this.scheduled =
-                schedule.stream().filter(spec -> !spec.atStart()).map(factory).toList();
+        Schedule all = Schedule.of(schedule);
+        this.scheduled = all.faults().stream()
+                .filter(spec -> !spec.atStart())
+                .map(factory)
+                .toList();
         this.faults = new CopyOnWriteArrayList<>(scheduled);
+        Map<String, ScheduledFault> byId = new LinkedHashMap<>();
+        scheduled.forEach(fault -> byId.put(fault.spec().id(), fault));
+        Condition.RunState ofSteps =
+                new Condition.RunState(roles, progress, this::find, this::isWaiting, this::areAllBegunHealed, clock);
+        this.steps =
+                all.hasSteps() ? Optional.of(new StepSequence(all.entries(), byId, ofSteps, log)) : Optional.empty();
     }
 
     /** Starts the schedule. A fault gets its thread only when it is due, because a schedule may have thousands. */
     public void start() {
+        steps.ifPresent(StepSequence::start);
         Map<Boolean, List<ScheduledFault>> unobtrusive = scheduled.stream()
+                .filter(fault -> !fault.spec().isStep())
                 .sorted(Comparator.comparing(ScheduledFault::earliestStart))
                 .collect(Collectors.partitioningBy(
                         fault -> fault.spec().effects().has(PossibleEffects.Trait.UNOBTRUSIVE)));
@@ -209,10 +227,13 @@ public final class FaultScheduler implements AutoCloseable {
         }
     }
 
-    private synchronized void stop() {
-        stopped = true;
-        faults.forEach(ScheduledFault::stop);
-        clock.signal();
+    private void stop() {
+        synchronized (this) {
+            stopped = true;
+            faults.forEach(ScheduledFault::stop);
+            clock.signal();
+        }
+        steps.ifPresent(StepSequence::stop);
     }
 
     /** Returns whether the schedule has ended, so that no further fault is injected. */
@@ -227,10 +248,18 @@ public final class FaultScheduler implements AutoCloseable {
 
     /**
      * Returns when the last fault was healed or skipped, or empty while a fault is pending or active. Returns zero if
-     * there are no faults. A fault with {@code until: recovered} counts as healed at the end of its duration.
+     * there are no faults. A fault with {@code until: recovered} counts as healed at the end of its duration. The
+     * end of the steps counts as a heal.
      */
     public Optional<Duration> lastHeal() {
-        List<Optional<Duration>> ends = faults.stream().map(ScheduledFault::end).toList();
+        List<Optional<Duration>> ends = new ArrayList<>();
+        steps.ifPresent(sequence -> ends.add(sequence.end()));
+        for (ScheduledFault fault : faults) {
+            // After the last step, an outage without a duration waits only for the end of the workload.
+            if (!(steps.isPresent() && fault.isOutage() && fault.spec().lastsToTheEnd())) {
+                ends.add(fault.end());
+            }
+        }
         return ends.stream().anyMatch(Optional::isEmpty)
                 ? Optional.empty()
                 : Optional.of(ends.stream()
@@ -241,6 +270,10 @@ public final class FaultScheduler implements AutoCloseable {
 
     private boolean areAllHealed() {
         return scheduled.stream().allMatch(fault -> fault.end().isPresent() || awaitsAllHealed(fault.spec()));
+    }
+
+    private boolean areAllBegunHealed() {
+        return scheduled.stream().allMatch(fault -> fault.end().isPresent() || fault.isWaiting());
     }
 
     private boolean awaitsAllHealed(FaultSpec spec) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One entry of a schedule.
+ * A fault of a schedule.
  *
  * @param id the fault's name in events and reports
  * @param anchor when the fault is injected
@@ -30,7 +30,8 @@ import java.util.Set;
  *     ended and the rest of the cluster has recovered around it
  */
 public record FaultSpec(
-        String id, Anchor anchor, Duration duration, Fault fault, boolean optional, boolean untilRecovered) {
+        String id, Anchor anchor, Duration duration, Fault fault, boolean optional, boolean untilRecovered)
+        implements ScheduleEntry {
     /** The duration of a fault that stays active until the time limit. */
     static final Duration TO_THE_END = Duration.ofDays(365);
 
@@ -52,6 +53,21 @@ public record FaultSpec(
     /** Returns whether the fault stays active until the time limit. */
     public boolean lastsToTheEnd() {
         return duration.equals(TO_THE_END);
+    }
+
+    /** Returns whether only a heal step or the end of the run ends the fault. */
+    boolean isOpenEnded() {
+        return lastsToTheEnd() && !fault.endsByItself();
+    }
+
+    @Override
+    public boolean isStep() {
+        return anchor instanceof Anchor.Step;
+    }
+
+    @Override
+    public Optional<EventCondition> event() {
+        return anchor.event();
     }
 
     /** Returns whether the fault is injected before the nodes start. */
@@ -80,7 +96,7 @@ public record FaultSpec(
                         : Optional.empty());
     }
 
-    /** Returns the subject of a message about the entry, such as {@code the fault 'f1' (kill)}. */
+    @Override
     public String describe() {
         return "the fault '" + id + "' (" + fault.name() + ")";
     }
@@ -110,7 +126,7 @@ public record FaultSpec(
         return new FaultSpec(id, anchor, duration, fault, isOptional, untilRecovered);
     }
 
-    /** Returns the entry as {@link ScheduleReader} reads it. {@code timeLimit} is the default of {@code within}. */
+    @Override
     public Map<String, Object> yaml(Duration timeLimit) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("id", id);

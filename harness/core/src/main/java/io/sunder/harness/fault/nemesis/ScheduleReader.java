@@ -36,13 +36,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Parses the {@code faults} of a scenario. Each entry has one of the {@link FaultKinds}, a duration, and an anchor:
- * {@code at}, {@code after} or {@code when}. The last two accept {@code within} and {@code not-before}.
+ * Parses the {@code faults} of a scenario. A fault has one of the {@link FaultKinds}, a duration, and an anchor: {@code
+ * at}, {@code after} or {@code when}. The last two accept {@code within} and {@code not-before}. A fault without an
+ * anchor is a step, as are the entries of {@link StepSyntax}.
  */
 public final class ScheduleReader {
     private static final MappingSyntax AFTER = MappingSyntax.withShorthand(
             key("fault", ScalarSyntax.TEXT, "The id of the other fault.").required(), WhenSyntax.DELAY);
-    private static final MappingSyntax WHEN = WhenSyntax.with(EventCondition.SYNTAX);
 
     private static final List<KeySyntax> SCHEDULING_KEYS = List.of(
             key(
@@ -51,7 +51,7 @@ public final class ScheduleReader {
                             "Injects the fault at this time after the start of the workload, or before the nodes start.")
                     .withSynonyms("start", "time", "start-at"),
             key("after", AFTER, "Injects the fault when another fault is healed."),
-            key("when", WHEN, "Injects the fault when a condition holds, such as {acked: 500}.")
+            key("when", StepSyntax.NAMED_CONDITION, "Injects the fault when a condition holds, such as {acked: 500}.")
                     .withSynonyms("if", "on"),
             key("within", ScalarSyntax.DURATION, "Stops waiting for the trigger at this time."),
             key("not-before", ScalarSyntax.DURATION, "Starts waiting for the trigger at this time."),
@@ -62,7 +62,10 @@ public final class ScheduleReader {
             key("optional", ScalarSyntax.BOOLEAN, "Whether the run can be valid although this fault has no effect."));
 
     private static final MappingSyntax DURATION_KEYS = MappingSyntax.of(
-            key("for", ScalarSyntax.DURATION, "The time until the heal. By default, the fault lasts to the time limit.")
+            key(
+                            "for",
+                            ScalarSyntax.DURATION,
+                            "The time until the heal. By default, the fault lasts until a heal step, or to the end.")
                     .withSynonyms("duration", "length", "heal-after"),
             key("restart-after", ScalarSyntax.DURATION, "The same as 'for', for faults that terminate nodes.")
                     .withSynonyms("restart", "downtime"));
@@ -79,11 +82,13 @@ public final class ScheduleReader {
                             .withSynonyms("name"))
             .and(SCHEDULING_KEYS)
             .and(DURATION_KEYS.keys())
-            .and(RECORDED_KEYS)
-            .exactlyOne("at", "after", "when"));
+            .and(RECORDED_KEYS));
+
+    private static final Syntax ENTRY = new ChoiceSyntax(
+            StepSyntax::isWait, StepSyntax.WAIT, new ChoiceSyntax(StepSyntax::isHeal, StepSyntax.HEAL, SCHEDULED));
 
     /** The syntax of a list of faults. */
-    public static final Syntax SYNTAX = new ListSyntax(SCHEDULED, 0);
+    public static final Syntax SYNTAX = new ListSyntax(ENTRY, 0);
 
     private final ClusterNames names;
     private final Duration timeLimit;
@@ -106,9 +111,18 @@ public final class ScheduleReader {
         this.asPlanned = asPlanned;
     }
 
+    /** Returns whether a list of faults, which may be invalid, has an entry without a trigger. */
+    public static boolean hasSteps(YamlValue list) {
+        return list.isList()
+                && list.list().stream()
+                        .anyMatch(entry -> entry.isMap()
+                                && FaultEntrySyntax.TRIGGERS.stream().noneMatch(entry.map()::containsKey));
+    }
+
     /** Returns whether a key of an entry has a meaning other than the kind of its fault. */
     static boolean isReserved(String name) {
-        return Stream.concat(SCHEDULED.common().keys().stream(), CommandFault.KEYS.stream())
+        return Stream.of(SCHEDULED.common().keys(), CommandFault.KEYS, StepSyntax.WAIT.keys())
+                .flatMap(List::stream)
                 .anyMatch(key -> key.name().equals(name));
     }
 
@@ -134,21 +148,39 @@ public final class ScheduleReader {
     }
 
     /** Parses a list of faults, or throws a {@link ScenarioException} with all its errors. */
-    public List<FaultSpec> read(YamlValue list) {
-        List<FaultSpec> faults = new ArrayList<>();
+    public Schedule read(YamlValue list) {
+        List<ScheduleEntry> entries = new ArrayList<>();
         int number = 0;
         for (YamlValue item : list.list()) {
-            String defaultId = "f" + ++number;
             YamlValue entry = asPlanned && item.isMap() ? item.map().getOrDefault("planned", item) : item;
-            errors.check(entry, SCHEDULED, names.resolvers());
-            errors.read(() -> spec(SCHEDULED.of(entry).entries(entry), defaultId))
-                    .flatMap(Function.identity())
-                    .ifPresent(faults::add);
+            errors.check(entry, ENTRY, names.resolvers());
+            if (StepSyntax.isWait(entry)) {
+                errors.read(() -> waitStep(entry)).ifPresent(entries::add);
+            } else if (!StepSyntax.isHeal(entry)) {
+                String defaultId = "f" + ++number;
+                errors.read(() -> spec(SCHEDULED.of(entry).entries(entry), defaultId))
+                        .flatMap(Function.identity())
+                        .ifPresent(entries::add);
+            } else if (errors.isEmpty()) { // an invalid fault would seem not to be active
+                errors.read(() -> StepSyntax.readHeal(entry, entries)).ifPresent(entries::add);
+            }
         }
+        Schedule schedule = new Schedule(names.named(), entries);
         awaited.forEach(this::checkAwaited);
-        faults.stream().filter(FaultSpec::atStart).forEach(this::checkNotAwaited);
+        schedule.faults().stream().filter(FaultSpec::atStart).forEach(this::checkNotAwaited);
         errors.throwAny();
-        return faults;
+        return schedule;
+    }
+
+    private ScheduleEntry waitStep(YamlValue entry) {
+        ScheduleEntry step = StepSyntax.readWait(entry, names);
+        if (step instanceof ScheduleEntry.Wait wait) {
+            wait.condition().awaitedFault().filter(id -> !ids.contains(id)).ifPresent(id -> {
+                throw entry.error("there is no fault '" + id + "' before this wait"
+                        + (ids.isEmpty() ? "" : "; " + Suggestion.orAll(id, new TreeSet<>(ids))));
+            });
+        }
+        return step;
     }
 
     /** Reads each part of an entry, even if another part is invalid. */
@@ -215,12 +247,19 @@ public final class ScheduleReader {
     }
 
     private Anchor anchor(String id, Entries entries) {
+        Optional<YamlValue> waiting = entries.find("within").or(() -> entries.find("not-before"));
         if (entries.has("at")) {
-            return at(entries.required("at"), entries.find("within").or(() -> entries.find("not-before")));
+            return at(entries.required("at"), waiting);
+        } else if (FaultEntrySyntax.TRIGGERS.stream().noneMatch(entries::has)) {
+            if (waiting.isPresent()) {
+                throw waiting.get()
+                        .error("applies only to 'after' and 'when'; this entry has neither, so it is a step");
+            }
+            return new Anchor.Step();
         }
         Entries trigger = entries.has("after")
                 ? AFTER.entries(entries.required("after"))
-                : WHEN.entries(entries.required("when"));
+                : StepSyntax.CONDITION.entries(entries.required("when"));
         Condition condition = WhenSyntax.read(trigger, names);
         condition.awaitedFault().ifPresent(other -> awaited.put(id, WhenSyntax.awaitedFault(trigger)));
         Duration within = entries.find("within").map(this::limited).orElse(timeLimit);

@@ -3,6 +3,7 @@ package io.sunder.harness.fault.nemesis;
 import io.sunder.harness.fault.AdminException;
 import io.sunder.harness.fault.FaultContext.Prepared;
 import io.sunder.harness.fault.Injection;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.io.yaml.DurationText;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -163,7 +165,8 @@ final class ScheduledFault {
             Optional<Prepared> ready = preparation.apply(watch);
             while (ready.isEmpty() && sleepUnlessStopped(POLL_INTERVAL)) {
                 if (clock.now().compareTo(deadline) > 0) {
-                    skip("found no node with the targeted role within " + DurationText.format(timeout));
+                    skip("found no node with the targeted role within " + DurationText.format(timeout)
+                            + unboundNames());
                     break;
                 }
                 ready = preparation.apply(watch);
@@ -173,6 +176,14 @@ final class ScheduledFault {
             skip("could not be prepared: " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private String unboundNames() {
+        return spec.fault().selectors().stream()
+                .filter(node -> node instanceof NamedSelector
+                        && run.orElseThrow().nodesOf(node).isEmpty())
+                .map(name -> "; '" + name + "' needs " + name.definition() + " that has no other name")
+                .collect(Collectors.joining());
     }
 
     private boolean sleepUnlessStopped(Duration duration) {
@@ -283,6 +294,11 @@ final class ScheduledFault {
     /** Returns whether the injection has completed, has failed or was skipped. */
     boolean isInjectionOver() {
         return state == State.ACTIVE || state == State.ENDED;
+    }
+
+    /** Returns whether the fault was healed or skipped. Needs no lock. */
+    boolean hasEnded() {
+        return state == State.ENDED;
     }
 
     /** Returns whether the fault is active, and stays so until the rest of the cluster has recovered. */

@@ -4,6 +4,7 @@ import static io.sunder.harness.io.yaml.KeySyntax.key;
 
 import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.Condition.Acked;
 import io.sunder.harness.fault.nemesis.Condition.Healed;
 import io.sunder.harness.fault.nemesis.Condition.Injected;
@@ -14,6 +15,7 @@ import io.sunder.harness.fault.nemesis.Condition.LeaderChanged;
 import io.sunder.harness.fault.nemesis.Condition.Witnessed;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
+import io.sunder.harness.io.yaml.NamedSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Reads and writes a {@link Condition} with its delay, as in the {@code when} of a fault. */
@@ -37,10 +38,24 @@ final class WhenSyntax {
             key("partition", NameSyntax.PARTITION, "The partition.").required(),
             key("over", ScalarSyntax.integer(0, Long.MAX_VALUE), "The lag in records that must be exceeded.")
                     .required(),
-            key("replica", NameSyntax.BROKER_ID, "The follower. By default, any."));
+            key("replica", NameSyntax.BROKER, "The follower. By default, any."));
+
+    private static final MappingSyntax REPLICA = MappingSyntax.withShorthand(
+            key("node", NameSyntax.BROKER, "The broker, by its name or its id.")
+                    .required()
+                    .withSynonyms("broker", "replica"),
+            key(
+                    "partition",
+                    NameSyntax.OBSERVED_PARTITION,
+                    "The partition. By default, that in the role of the name."));
+
+    private static final NamedSyntax NAMED_REPLICA = new NamedSyntax("replica", REPLICA);
 
     private static final List<KeySyntax> KEYS = List.of(
-            key("acked", ScalarSyntax.integer(1, Long.MAX_VALUE), "This many sends are acknowledged in total.")
+            key(
+                            "acked",
+                            ScalarSyntax.integer(1, Long.MAX_VALUE),
+                            "This many sends are acknowledged: in total, or in a wait since its beginning.")
                     .withSynonyms("acknowledged", "sent", "records"),
             key(
                     "isr-shrunk",
@@ -48,6 +63,9 @@ final class WhenSyntax {
                     "The partition has a leader, and a replica outside its ISR."),
             key("isr-restored", NameSyntax.OBSERVED_PARTITION, "All replicas of the partition are in sync again."),
             key("leader-changed", NameSyntax.OBSERVED_PARTITION, "The partition has another leader."),
+            key("out-of-isr", NAMED_REPLICA, "The broker is a replica outside the ISR."),
+            key("in-isr", NAMED_REPLICA, "The broker is in the ISR."),
+            key("leader", NAMED_REPLICA, "The broker leads the partition.").withSynonyms("leads", "elected"),
             key("lag", LAG, "A follower is behind its leader."),
             key("injected", ScalarSyntax.TEXT, "The injection of the fault with this id has begun."),
             key("witnessed", ScalarSyntax.TEXT, "The fault with this id has taken effect."),
@@ -78,6 +96,9 @@ final class WhenSyntax {
             case "isr-restored" -> new IsrRestored(names.observedPartition(value));
             case "leader-changed" -> new LeaderChanged(names.observedPartition(value));
             case "lag" -> lag(LAG.entries(value), names);
+            case "out-of-isr" -> replica(ReplicaCondition.State.OUT_OF_ISR, value, names);
+            case "in-isr" -> replica(ReplicaCondition.State.IN_ISR, value, names);
+            case "leader" -> replica(ReplicaCondition.State.LEADER, value, names);
             case EVENT -> EventCondition.read(value, names);
             case "injected" -> new Injected(value.text());
             case "witnessed" -> new Witnessed(value.text());
@@ -101,12 +122,22 @@ final class WhenSyntax {
                 .orElseThrow(() -> when.owner().error("a condition such as {acked: 500} was expected"));
     }
 
+    private static Condition replica(ReplicaCondition.State state, YamlValue value, ClusterNames names) {
+        Entries entries = REPLICA.entries(value);
+        Selector node = names.brokerOrName(entries.required("node"));
+        String partition = entries.find("partition")
+                .map(names::observedPartition)
+                .or(() -> ReplicaCondition.partitionOf(node))
+                .or(names::onlyPartition)
+                .orElseThrow(
+                        () -> value.error("the partition is missing, as in {node: " + node + ", partition: orders-0}"));
+        return new ReplicaCondition(state, node, partition);
+    }
+
     private static Lag lag(Entries entries, ClusterNames names) {
         return new Lag(
                 names.partition(entries.required("partition")),
-                entries.find("replica")
-                        .map(id -> OptionalInt.of(names.broker(id)))
-                        .orElse(OptionalInt.empty()),
+                entries.find("replica").map(names::brokerOrName),
                 entries.number("over"));
     }
 

@@ -120,6 +120,11 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
     }
 
     @Override
+    public boolean endsByItself() {
+        return true;
+    }
+
+    @Override
     public Declaration declaration() {
         Optional<String> target = upgrade.map(Upgrade::target);
         FaultSupport support =

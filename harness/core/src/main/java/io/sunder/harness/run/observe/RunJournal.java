@@ -170,6 +170,11 @@ public final class RunJournal implements AutoCloseable {
             }
 
             @Override
+            public void note(NemesisEvent event) {
+                recorder.record(event);
+            }
+
+            @Override
             public OptionalLong nextIndex() {
                 return OptionalLong.of(recorder.nextIndex());
             }

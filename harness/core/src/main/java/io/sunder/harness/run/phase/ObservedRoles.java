@@ -4,6 +4,8 @@ import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.metadata.QuorumView;
 import io.sunder.harness.cluster.Instance;
 import io.sunder.harness.fault.InstanceSelector;
+import io.sunder.harness.fault.NamedSelector;
+import io.sunder.harness.fault.NodeBindings;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector.CoordinatorRole;
 import io.sunder.harness.link.LinkMesh;
@@ -44,6 +46,7 @@ final class ObservedRoles implements Roles {
     private final boolean followersServeClients;
     private final List<String> racks;
     private final LinkMesh mesh;
+    private final NodeBindings bindings;
 
     ObservedRoles(
             TestBed bed,
@@ -51,7 +54,9 @@ final class ObservedRoles implements Roles {
             Observer observer,
             ControllerObserver controllers,
             ClusterAdmin admin,
-            Supplier<List<String>> partitions) {
+            Supplier<List<String>> partitions,
+            NodeBindings bindings) {
+        this.bindings = bindings;
         this.brokers = bed.brokers();
         this.partitions = partitions;
         this.changeTimeout = scenario.cluster().defaults().roleTimeout();
@@ -63,6 +68,11 @@ final class ObservedRoles implements Roles {
         this.followersServeClients = Racks.allowFollowerReads(scenario);
         this.mesh = bed.mesh();
         this.racks = Racks.of(scenario);
+    }
+
+    @Override
+    public List<Integer> nodesOf(NamedSelector name) {
+        return bindings.nodesOf(name, this);
     }
 
     @Override

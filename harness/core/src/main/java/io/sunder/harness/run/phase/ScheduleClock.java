@@ -2,6 +2,7 @@ package io.sunder.harness.run.phase;
 
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -46,14 +47,16 @@ public final class ScheduleClock {
      * Waits until {@code ready} holds, and delays the schedule by the time that its first fault is then overdue. Does
      * not wait if no fault has a fixed time, or if one is due at time zero: that fault targets the first requests.
      */
-    void awaitFirstAcknowledgement(List<FaultSpec> faults, BooleanSupplier ready) throws InterruptedException {
+    void awaitFirstAcknowledgement(List<? extends ScheduleEntry> faults, BooleanSupplier ready)
+            throws InterruptedException {
         await(faults, ready, FIRST_ACK_TIMEOUT);
     }
 
     /**
      * Like {@link #awaitFirstAcknowledgement}, until {@code limit} at the latest. Time stands still at the first fault.
      */
-    public void await(List<FaultSpec> faults, BooleanSupplier ready, Duration limit) throws InterruptedException {
+    public void await(List<? extends ScheduleEntry> faults, BooleanSupplier ready, Duration limit)
+            throws InterruptedException {
         Duration first = firstFixedTime(faults);
         if (first.isZero()) {
             return;
@@ -69,10 +72,16 @@ public final class ScheduleClock {
         }
     }
 
-    private static Duration firstFixedTime(List<FaultSpec> faults) {
-        return faults.stream()
-                .flatMap(fault ->
-                        fault.anchor() instanceof Anchor.At at ? Stream.of(at.time()) : Stream.<Duration>empty())
+    private static Duration firstFixedTime(List<? extends ScheduleEntry> faults) {
+        Stream<Duration> ofFirstStep = faults.stream()
+                .limit(1)
+                .flatMap(
+                        entry -> entry instanceof ScheduleEntry.Sleep sleep ? Stream.of(sleep.time()) : Stream.empty());
+        Stream<Duration> ofFaults = faults.stream()
+                .flatMap(entry -> entry instanceof FaultSpec fault && fault.anchor() instanceof Anchor.At at
+                        ? Stream.of(at.time())
+                        : Stream.empty());
+        return Stream.concat(ofFirstStep, ofFaults)
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 public class ScheduleEnd implements RunListener {
     private final Scenario scenario;
     private Optional<LiveRun> live = Optional.empty();
+    private boolean over;
 
     public ScheduleEnd(Scenario scenario) {
         this.scenario = scenario;
@@ -22,10 +23,16 @@ public class ScheduleEnd implements RunListener {
     @Override
     public boolean isOver(Duration elapsed) {
         LiveRun run = live.orElseThrow();
-        Optional<Duration> lastHeal = run.scenario().faults().isEmpty()
+        Optional<Duration> lastHeal = run.scenario().schedule().entries().isEmpty()
                 ? Optional.empty()
                 : run.nemesis().lastHeal();
-        return isOver(scenario.limits(), elapsed, lastHeal, run.progress().acknowledged());
+        over = isOver(scenario.limits(), elapsed, lastHeal, run.progress().acknowledged());
+        return over;
+    }
+
+    @Override
+    public Duration length(Duration limit, Duration elapsed) {
+        return over && scenario.schedule().hasSteps() && elapsed.compareTo(limit) < 0 ? elapsed : limit;
     }
 
     /**

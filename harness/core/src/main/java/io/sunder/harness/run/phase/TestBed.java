@@ -14,6 +14,7 @@ import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.Requirement;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.ScheduleEntry;
 import io.sunder.harness.fault.nemesis.StartFaults;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.link.Delay;
@@ -181,10 +182,10 @@ public final class TestBed implements AutoCloseable {
 
     /** Rejects triggers that could never fire, before the nodes start. */
     private void requireTraceForEvents() {
-        for (FaultSpec fault : run.scenario().faults()) {
-            fault.anchor().event().flatMap(event -> trace.whyStopped()).ifPresent(reason -> {
+        for (ScheduleEntry entry : run.scenario().schedule().entries()) {
+            entry.event().flatMap(event -> trace.whyStopped()).ifPresent(reason -> {
                 throw new RunException(
-                        fault.describe() + " waits for a protocol event, but there is no protocol trace: " + reason);
+                        entry.describe() + " waits for a protocol event, but there is no protocol trace: " + reason);
             });
         }
     }

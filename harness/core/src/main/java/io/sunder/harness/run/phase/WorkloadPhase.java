@@ -3,6 +3,7 @@ package io.sunder.harness.run.phase;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.fault.ContractListener;
 import io.sunder.harness.fault.FaultContext;
+import io.sunder.harness.fault.NodeBindings;
 import io.sunder.harness.fault.nemesis.FaultScheduler;
 import io.sunder.harness.fault.nemesis.InjectedFault;
 import io.sunder.harness.io.console.LiveStatus;
@@ -78,7 +79,11 @@ public final class WorkloadPhase {
         this.journal = journal;
         this.listener = listener;
         this.topics = new ChangingTopics(scenario, admin);
-        this.roles = new ObservedRoles(bed, scenario, observer, controllers, admin, topics::partitions);
+        NodeBindings bindings = new NodeBindings(
+                scenario.schedule().nodes(),
+                run.clock().random(scenario.seed(), "nodes".hashCode()),
+                journal.faultLog()::note);
+        this.roles = new ObservedRoles(bed, scenario, observer, controllers, admin, topics::partitions, bindings);
         this.schedule = new ScheduleFile(run.settings(), roles::replicas);
         this.time = new ScheduleClock(journal::elapsed, run.clock());
         this.faults = new FaultContext(
@@ -140,7 +145,7 @@ public final class WorkloadPhase {
 
     private void startFaults(ActiveRun active, RunSignals signals) throws InterruptedException {
         time.awaitFirstAcknowledgement(
-                scenario.faults(),
+                scenario.schedule().entries(),
                 () -> signals.acknowledged() > 0
                         || active.workload().failure().isPresent()
                         || run.stop().isRequested());
@@ -161,7 +166,7 @@ public final class WorkloadPhase {
         List<String> own =
                 run.workloadScenario().topics().stream().map(TopicSpec::name).toList();
         time.await(
-                scenario.faults(),
+                scenario.schedule().entries(),
                 () -> bed.trace().lowestAcknowledgedOffsets().keySet().stream()
                                 .anyMatch(partition -> !own.contains(PartitionName.topicOf(partition)))
                         || !nemesis.injected().isEmpty()
@@ -219,7 +224,7 @@ public final class WorkloadPhase {
 
     private FaultScheduler newNemesis(RunSignals signals) {
         return new FaultScheduler(
-                scenario.faults(),
+                scenario.schedule().entries(),
                 faults::prepare,
                 roles,
                 signals,

@@ -60,18 +60,35 @@ public final class ScheduleFile {
     /** Returns the YAML text. {@code length} is the time limit that a replay needs. */
     public String text(List<InjectedFault> injected, Duration length) {
         Scenario scenario = planned.withLimits(planned.limits().withTime(length));
+        boolean hasSteps = planned.schedule().hasSteps();
+        List<FaultSpec> withManual = new ArrayList<>(planned.faults());
         Map<String, FaultSpec> specsById =
                 scenario.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<Map<String, Object>> faults = new ArrayList<>();
         List<Map<String, Object>> notInjected = new ArrayList<>();
         for (InjectedFault fault : injected) {
             if (fault.fault().isPresent()) {
-                faults.add(entry(fault, specsById.getOrDefault(fault.id(), manualSpec(fault, length)), length));
+                FaultSpec spec = specsById.getOrDefault(fault.id(), manualSpec(fault, length));
+                faults.add(entry(fault, spec, length, !hasSteps));
+                if (!specsById.containsKey(fault.id())) {
+                    withManual.add(concrete(fault, spec, length));
+                }
             } else {
                 notInjected.add(notInjectedEntry(fault));
             }
         }
         var more = YamlMapping.of("not-injected", YamlMapping.unless(List.of(), notInjected), "run", runEntries);
+        if (hasSteps) {
+            // The concrete faults lack the last waits, so their workload ends when it did in the run.
+            scenario = scenario.withLimits(scenario.limits().endingAtTimeLimit());
+            Scenario steps =
+                    planned.endsWithSteps() || length.compareTo(planned.limits().time()) < 0
+                            ? planned
+                            : planned.withTimeLimit(length);
+            more.put(
+                    RecordedSchedule.STEPS,
+                    ScenarioWriter.steps(steps.withoutNemesis().withFaults(withManual)));
+        }
         return ScenarioWriter.text(scenario.withoutNemesis(), faults, more);
     }
 
@@ -80,11 +97,13 @@ public final class ScheduleFile {
         return new FaultSpec(fault.id(), fault.started(), length, fault.fault().orElseThrow());
     }
 
-    private static Map<String, Object> entry(InjectedFault fault, FaultSpec planned, Duration limit) {
+    private static Map<String, Object> entry(
+            InjectedFault fault, FaultSpec planned, Duration limit, boolean keepsPlan) {
         FaultSpec concrete = concrete(fault, planned, limit);
         Map<String, Object> entry =
                 new LinkedHashMap<>(concrete.withoutSecrets().yaml(limit));
-        if (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault())) {
+        if (keepsPlan
+                && (planned.anchor() instanceof Anchor.On || !planned.fault().equals(concrete.fault()))) {
             FaultSpec original =
                     planned.withAnchor(planned.anchor().until(limit)).withOptional(concrete.optional());
             entry.put("planned", original.withoutSecrets().yaml(limit));

@@ -3,6 +3,7 @@ package io.sunder.harness.fault.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.fault.FakeRoles;
+import io.sunder.harness.fault.Selector;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -84,8 +85,8 @@ class ConditionTest {
                 fault -> true,
                 () -> false,
                 new NemesisClock(() -> Duration.ZERO));
-        Condition.Watch any = new Condition.Lag("orders-0", OptionalInt.empty(), 100).watch(run);
-        Condition.Watch three = new Condition.Lag("orders-0", OptionalInt.of(3), 100).watch(run);
+        Condition.Watch any = new Condition.Lag("orders-0", Optional.empty(), 100).watch(run);
+        Condition.Watch three = new Condition.Lag("orders-0", Optional.of(new Selector.ById(3)), 100).watch(run);
 
         assertEquals(Optional.empty(), any.poll(), "the leader, and one with just as many");
         lags.put(2, 101L);

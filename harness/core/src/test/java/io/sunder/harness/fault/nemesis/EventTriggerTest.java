@@ -58,7 +58,8 @@ class EventTriggerTest {
                         new ClusterNames(List.of("orders-0"), List.of(), 3, 1).withAnyInstances(),
                         Duration.ofSeconds(30),
                         false)
-                .read(YamlValue.parse("faults", "[" + faults + "]"));
+                .read(YamlValue.parse("faults", "[" + faults + "]"))
+                .faults();
     }
 
     private void start(String faults) {

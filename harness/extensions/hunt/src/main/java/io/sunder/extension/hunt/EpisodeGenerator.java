@@ -20,6 +20,7 @@ import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.Anchor;
 import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.random.FaultChain;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.run.Adaptation;
@@ -353,7 +354,7 @@ final class EpisodeGenerator implements Episodes {
                 limits(plan.features()),
                 seed,
                 Requirements.CONTRACT,
-                faults,
+                Schedule.of(faults),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         return Adaptation.of(scenario, change -> {});

@@ -14,6 +14,7 @@ import io.sunder.harness.fault.nemesis.Condition;
 import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.EventFilter;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.fault.random.FaultChain.Step;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.link.Direction;
@@ -244,9 +245,9 @@ final class ScenarioEpisodes implements Episodes {
                 base.limits().endingAfterLastHeal(LOAD_AFTER_LAST_HEAL),
                 seed,
                 base.requirements().and(Requirements.CONTRACT),
-                Stream.of(cluster, instances, threads)
+                Schedule.of(Stream.of(cluster, instances, threads)
                         .flatMap(sequence -> sequence.faults.stream())
-                        .toList(),
+                        .toList()),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         return episode.withTimeLimit(limit);

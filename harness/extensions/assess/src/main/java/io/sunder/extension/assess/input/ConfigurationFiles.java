@@ -2,6 +2,7 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
+import io.sunder.harness.fault.nemesis.Schedule;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.scenario.ExpectedVerdict;
@@ -119,7 +120,7 @@ public final class ConfigurationFiles {
                 written.limits(),
                 written.seed(),
                 Requirements.DEFAULT,
-                List.of(),
+                Schedule.of(List.of()),
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         List<Privilege> privileges =

@@ -103,7 +103,7 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
 
     /** Defaults to the partition that the node's role refers to. */
     private static String partitionOf(Selector broker, YamlValue node, ClusterNames names) {
-        if (broker instanceof Selector.ByPartitionRole role && !names.isInternal(role.partition())) {
+        if (broker.definition() instanceof Selector.ByPartitionRole role && !names.isInternal(role.partition())) {
             return role.partition();
         }
         throw node.error("the key 'partition' is missing: '" + broker + "' does not identify a partition");

@@ -92,8 +92,8 @@ public record DataLossFault(Scope scope, Selector nodes) implements Fault {
     private Optional<String> missingNonVoter(Capabilities cluster) {
         return cluster.combinedNodes() == 0
                         || selectors().stream()
-                                .allMatch(node ->
-                                        node instanceof Selector.ById byId && byId.id() > cluster.combinedNodes())
+                                .allMatch(node -> node.definition() instanceof Selector.ById byId
+                                        && byId.id() > cluster.combinedNodes())
                 ? Optional.empty()
                 : Optional.of(
                         "the id of a broker that is not also a controller, because a voter must keep its metadata log");

@@ -83,7 +83,7 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
         Selector brokers = names.brokers(node, "have several log directories");
         Optional<Location> named = entries.find("log-dir").map(name -> new Named(name.text()));
         Optional<Location> holding = entries.find("partition").map(name -> new Holding(names.observedPartition(name)));
-        Optional<Location> ofRole = brokers instanceof Selector.ByPartitionRole role
+        Optional<Location> ofRole = brokers.definition() instanceof Selector.ByPartitionRole role
                 ? Optional.of(new Holding(role.partition()))
                 : Optional.empty();
         if (named.isPresent() && holding.isPresent()) {

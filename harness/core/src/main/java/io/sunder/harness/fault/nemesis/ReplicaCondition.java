@@ -1,0 +1,116 @@
+package io.sunder.harness.fault.nemesis;
+
+import io.sunder.harness.fault.NamedSelector;
+import io.sunder.harness.fault.Roles;
+import io.sunder.harness.fault.Selector;
+import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * A broker has a certain part in a partition.
+ *
+ * @param node an id, or a name. If the name has several brokers, each must be in the state.
+ */
+public record ReplicaCondition(State state, Selector node, String partition) implements Condition {
+    /** The part of a replica. Each requires that the partition has a leader, because only then is its ISR known. */
+    public enum State {
+        OUT_OF_ISR("leave the ISR of"),
+        IN_ISR("be in the ISR of"),
+        LEADER("lead");
+
+        private final String verb;
+
+        State(String verb) {
+            this.verb = verb;
+        }
+    }
+
+    /** Returns the partition by which a name is defined, as {@code follower(orders-0)} is by {@code orders-0}. */
+    static Optional<String> partitionOf(Selector node) {
+        return node.definition() instanceof Selector.ByPartitionRole role
+                ? Optional.of(role.partition())
+                : Optional.empty();
+    }
+
+    @Override
+    public Map<String, Object> yaml() {
+        return YamlMapping.of(
+                YamlValue.keyword(state),
+                partitionOf(node).equals(Optional.of(partition))
+                        ? node.yaml()
+                        : YamlMapping.of("node", node.yaml(), "partition", partition));
+    }
+
+    @Override
+    public Watch watch(RunState run) {
+        return new ReplicaWatch(run, run.roles());
+    }
+
+    @Override
+    public String toString() {
+        return (node instanceof NamedSelector ? "" : "broker ") + node + " to " + state.verb + " " + partition;
+    }
+
+    private final class ReplicaWatch implements Watch {
+        private final RunState run;
+        private final Roles roles;
+        private final OptionalInt firstLeader;
+        private List<Integer> ids = List.of();
+
+        ReplicaWatch(RunState run, Roles roles) {
+            this.run = run;
+            this.roles = roles;
+            this.firstLeader = roles.leader(partition);
+        }
+
+        @Override
+        public Optional<String> poll() {
+            ids = run.nodesOf(node);
+            OptionalInt leader = roles.leader(partition);
+            List<Integer> isr = roles.isr(partition);
+            if (ids.isEmpty() || leader.isEmpty() || isr.isEmpty()) {
+                return Optional.empty();
+            }
+            boolean holds = ids.stream().allMatch(id -> switch (state) {
+                case OUT_OF_ISR -> roles.replicas(partition).contains(id) && !isr.contains(id);
+                case IN_ISR -> isr.contains(id);
+                case LEADER -> id == leader.getAsInt();
+            });
+            if (!holds) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    state == State.LEADER
+                            ? brokers() + " leads " + partition
+                            : "the ISR of " + partition + " is " + isr);
+        }
+
+        private String brokers() {
+            String numbers = ids.size() == 1 ? "broker " + ids.get(0) : "brokers " + ids;
+            return node instanceof NamedSelector ? numbers + " (" + node + ")" : numbers;
+        }
+
+        @Override
+        public Optional<String> awaited() {
+            return ids.isEmpty() ? Optional.empty() : Optional.of(brokers() + " to " + state.verb + " " + partition);
+        }
+
+        @Override
+        public Optional<String> instead() {
+            OptionalInt leader = roles.leader(partition);
+            if (ids.isEmpty()) {
+                return Optional.of("no broker without another name was " + node.definition());
+            } else if (!roles.replicas(partition).isEmpty()
+                    && !roles.replicas(partition).containsAll(ids)) {
+                return Optional.of("its replicas are " + roles.replicas(partition));
+            } else if (state == State.LEADER && leader.isPresent() && !leader.equals(firstLeader)) {
+                return Optional.of("broker " + leader.getAsInt() + " was elected");
+            }
+            return Optional.of(run.describe(partition));
+        }
+    }
+}
