@@ -84,12 +84,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
-        <configuration>
-          <!-- Sunder's containers remove themselves. Delete this if other containers of yours rely on Ryuk. -->
-          <environmentVariables>
-            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-          </environmentVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

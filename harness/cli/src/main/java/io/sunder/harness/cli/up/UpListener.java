@@ -15,7 +15,6 @@ import io.sunder.harness.run.phase.RunListener.LiveRun;
 import io.sunder.harness.run.plan.ExternalClients;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.runtime.process.OrphanGuard;
-import io.sunder.harness.runtime.process.UserProgram;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.verdict.Verdict;
@@ -142,7 +141,7 @@ public final class UpListener implements RunListener, AutoCloseable {
                 printUsage(runPath);
             } else {
                 console.print("command   " + SecretSettings.maskedText(String.join(" ", command)));
-                ProcessBuilder builder = UserProgram.builder(command).inheritIO();
+                ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
                 Map<String, String> environment = builder.environment();
                 environment.putAll(access.environment());
                 clientConfig.ifPresent(file -> environment.put("SUNDER_CLIENT_CONFIG", file.toString()));

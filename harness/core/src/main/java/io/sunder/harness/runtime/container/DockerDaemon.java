@@ -82,9 +82,14 @@ public final class DockerDaemon {
         DockerClientFactory factory = DockerClientFactory.instance();
         TransportConfig transport = locate(factory);
         requireConfiguredHost(transport.getDockerHost());
+        boolean local = System.getenv().getOrDefault(HOST_OVERRIDE, "").isBlank()
+                && SharedTestcontainers.isBesideEngine(factory);
         DockerClient client;
         try {
-            client = factory.client();
+            if (local) {
+                SharedTestcontainers.avoidSearchForGateway(factory);
+            }
+            client = SharedTestcontainers.withoutRyuk(factory::client);
         } catch (RuntimeException e) {
             throw new ClusterException(
                     "Testcontainers cannot be initialized: " + e.getMessage()
@@ -96,7 +101,8 @@ public final class DockerDaemon {
         requireApi(String.valueOf(version.getApiVersion()), String.valueOf(version.getVersion()));
         boolean tls = transport.getSslConfig() != null
                 || "https".equals(transport.getDockerHost().getScheme());
-        return new DockerDaemon(client, describe(version), factory.dockerHostIpAddress(), tls, LOW_SPACE_BYTES);
+        String host = local ? LOOPBACK : factory.dockerHostIpAddress();
+        return new DockerDaemon(client, describe(version), host, tls, LOW_SPACE_BYTES);
     }
 
     private static TransportConfig locate(DockerClientFactory factory) {

@@ -114,7 +114,10 @@ public class RunContainer extends GenericContainer<RunContainer> {
             throw new ClusterException("the container " + name + " has been removed");
         }
         try {
-            super.start();
+            SharedTestcontainers.withoutRyuk(() -> {
+                super.start();
+                return this;
+            });
         } catch (RuntimeException e) {
             String printed = getLogs().isEmpty() ? "" : ", which printed '" + getLogs() + "'";
             throw daemon.failure("start " + name + " from image " + image + printed, ExceptionUtils.getRootCause(e));

@@ -50,7 +50,6 @@ public final class RunNetwork implements AutoCloseable {
                         .withConfig(
                                 new Ipam.Config().withSubnet(free.getSubnet()).withGateway(free.getGateway()));
                 Network network = bridge(name, command -> command.withIpam(ipam));
-                var unused = network.getId(); // creates it
                 return new RunNetwork(daemon, name, network, Subnet.parse(free.getSubnet()));
             } catch (DockerException e) {
                 if (attempt == ATTEMPTS) {
@@ -62,11 +61,13 @@ public final class RunNetwork implements AutoCloseable {
     }
 
     private static Network bridge(String name, Consumer<CreateNetworkCmd> settings) {
-        return Network.builder()
+        Network network = Network.builder()
                 .driver("bridge")
                 .createNetworkCmdModifier(command -> command.withName(name).withLabels(Leftovers.labels(name)))
                 .createNetworkCmdModifier(settings)
                 .build();
+        SharedTestcontainers.withoutRyuk(network::getId); // creates it
+        return network;
     }
 
     private static Ipam.Config freeAddresses(DockerDaemon daemon, String name) {

@@ -59,14 +59,16 @@ class NoContainerOutlivesIT {
     }
 
     private String startHarness() throws Exception {
-        harness = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         AbandonedContainers.class.getName(),
                         directory.resolve("abandoned").toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        // As for a user. No image of Ryuk is needed, and no shutdown hook of Testcontainers cleans up.
+        builder.environment().remove("TESTCONTAINERS_RYUK_DISABLED");
+        harness = builder.start();
         BufferedReader output = harness.inputReader();
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith("run ")) {

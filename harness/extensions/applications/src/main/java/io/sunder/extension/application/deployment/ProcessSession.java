@@ -6,7 +6,6 @@ import io.sunder.harness.cluster.RunningProgram;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.runtime.process.OrphanGuard;
 import io.sunder.harness.runtime.process.SessionMember;
-import io.sunder.harness.runtime.process.UserProgram;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +44,7 @@ public final class ProcessSession implements RunningProgram {
             throw new ClusterException("an application's command needs a session of its own; install setsid or perl");
         }
         OrphanGuard guard = OrphanGuard.start();
-        ProcessBuilder builder = UserProgram.builder(guard.guarded(List.of("/bin/sh", "-c", command)))
+        ProcessBuilder builder = new ProcessBuilder(guard.guarded(List.of("/bin/sh", "-c", command)))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()));

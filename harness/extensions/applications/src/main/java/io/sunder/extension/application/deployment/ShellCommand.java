@@ -2,7 +2,6 @@ package io.sunder.extension.application.deployment;
 
 import io.sunder.harness.cluster.LogTail;
 import io.sunder.harness.runtime.process.OrphanGuard;
-import io.sunder.harness.runtime.process.UserProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,7 +70,7 @@ public record ShellCommand(
     private Outcome run(List<String> input, BooleanSupplier stopRequested, UnaryOperator<String> realPaths)
             throws InterruptedException {
         try (OrphanGuard guard = OrphanGuard.start()) {
-            ProcessBuilder builder = UserProgram.builder(guard.guarded(
+            ProcessBuilder builder = new ProcessBuilder(guard.guarded(
                             Stream.concat(SHELL.stream(), Stream.of(command)).toList()))
                     .directory(environment.application().directory().toFile())
                     .redirectInput(Files.write(file(".in"), input).toFile())
