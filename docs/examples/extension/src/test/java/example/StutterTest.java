@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Sunder finds the extension on the test's class path. */
 class StutterTest {
     @Test
-    @SunderTest(topics = @Topic(name = "orders", config = "min.insync.replicas=2"), settings = "workload: {rate: 100}")
+    @SunderTest(topics = @Topic(name = "orders", config = "min.insync.replicas=2"), rate = 100)
     void losesNothingWhileTheLeaderStutters(Nemesis nemesis, Run run) {
         run.awaitAcknowledged(50);
         nemesis.inject("{stutter: leader(orders-0)}");

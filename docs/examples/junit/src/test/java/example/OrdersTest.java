@@ -17,7 +17,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Each test has its own cluster, with clients that write to the topic "orders" and read from it. */
-@SunderTest(topics = @Topic(name = "orders", config = "min.insync.replicas=2"), settings = "workload: {rate: 100}")
+@SunderTest(topics = @Topic(name = "orders", config = "min.insync.replicas=2"), rate = 100)
 class OrdersTest {
 
     private static final Partition ORDERS = new Partition("orders", 0);

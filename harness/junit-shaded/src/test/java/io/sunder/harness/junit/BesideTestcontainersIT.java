@@ -15,7 +15,7 @@ import org.testcontainers.utility.DockerImageName;
 /** A test that uses both its own Testcontainers container and a Sunder cluster in containers. */
 @Tag("docker")
 @Testcontainers
-@SunderTest(target = "target-broker", runtime = NodeRuntime.DOCKER, settings = "workload: {name: log, rate: 100}")
+@SunderTest(target = "target-broker", runtime = NodeRuntime.DOCKER, rate = 100)
 class BesideTestcontainersIT {
     @Container
     private final GenericContainer<?> own = new GenericContainer<>(DockerImageName.parse("sunder/target-broker:local"))

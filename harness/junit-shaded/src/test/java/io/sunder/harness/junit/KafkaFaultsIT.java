@@ -13,7 +13,7 @@ class KafkaFaultsIT {
 
     @Test
     @Tag("integration")
-    @SunderTest(target = "target-broker", settings = "workload: {name: log, rate: 100}")
+    @SunderTest(target = "target-broker", rate = 100)
     void eachMethodHasAnEffect(Cluster cluster, Nemesis nemesis, Run run) {
         Partition partition = run.partition();
         // The corruption comes first, because the other two can leave a follower without a record to corrupt.

@@ -1,9 +1,10 @@
 package io.sunder.harness.junit;
 
+import static io.sunder.harness.junit.SunderAssertions.DURABILITY;
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.sunder.histories.history.Guarantee;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -35,11 +36,11 @@ class TypedFaultsIT {
         cluster.awaitNewLeader(orders, leader);
         nemesis.heal();
 
-        assertThat(run.history()).isValid().breaks(Guarantee.DURABILITY);
+        assertThat(run.history()).isValid().breaks(DURABILITY);
     }
 
     @Test
-    @SunderTest(target = "target-broker", settings = "workload: {name: log, rate: 100}")
+    @SunderTest(target = "target-broker", rate = 100)
     void eachMethodHasAnEffect(Cluster cluster, Links links, Nemesis nemesis, Run run) {
         Partition partition = run.partition();
         Link fetch = partition.follower().linkTo(partition.leader());
@@ -64,6 +65,7 @@ class TypedFaultsIT {
                 () -> links.fail(sends, ErrorCode.NOT_ENOUGH_REPLICAS),
                 () -> nemesis.elect(partition.inSyncFollower(), partition),
                 () -> nemesis.isolate(partition.follower()),
+                () -> nemesis.halves(partition.follower().and(Nodes.controller())),
                 () -> nemesis.pause(partition.follower().and(Nodes.controller())),
                 () -> nemesis.stop(Nodes.anyBroker()));
 

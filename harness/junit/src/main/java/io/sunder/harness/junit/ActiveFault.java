@@ -8,8 +8,10 @@ import java.util.List;
 public final class ActiveFault implements AutoCloseable {
     private final FaultScheduler nemesis;
     private final InjectedFault fault;
+    private final Waits waits;
 
-    ActiveFault(FaultScheduler nemesis, InjectedFault fault) {
+    ActiveFault(FaultScheduler nemesis, InjectedFault fault, Waits waits) {
+        this.waits = waits;
         this.nemesis = nemesis;
         this.fault = fault;
     }
@@ -30,12 +32,15 @@ public final class ActiveFault implements AutoCloseable {
      * @throws org.opentest4j.AssertionFailedError if it has had none after two minutes
      */
     public ActiveFault awaitEffect() {
-        Waits.until(
+        waits.until(
+                "an effect of " + id(),
                 Waits.TIMEOUT,
                 () -> nemesis.injected().stream()
-                        .anyMatch(one -> one.id().equals(id()) && one.witness().isPresent()),
-                witnessed -> witnessed,
-                none -> "the fault " + fault.kind() + " on " + targets() + " has had no effect");
+                        .filter(one -> one.id().equals(id()))
+                        .findFirst()
+                        .orElseThrow(),
+                now -> now.witness().isPresent(),
+                Waits::describe);
         return this;
     }
 

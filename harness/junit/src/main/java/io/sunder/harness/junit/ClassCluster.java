@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.ExternalClients;
@@ -61,14 +62,15 @@ final class ClassCluster implements AutoCloseable {
     }
 
     /** Starts the run of a test, once the previous test has {@linkplain #end ended}. */
-    TestRun begin(RunSettings settings) throws InterruptedException {
+    TestRun begin(RunSettings settings, Console console) throws InterruptedException {
         turn.acquire();
         try {
             var clients = new ExternalClients(List.of(annotation.clientTopics()), false, () -> true, true);
             current = Optional.of(TestRun.begin(
                     settings,
                     !annotation.scenario().isEmpty(),
-                    (stop, run) -> cluster.execute(settings, clients, stop, run)));
+                    console,
+                    (stop, run) -> cluster.execute(settings, clients, console, stop, run)));
             try (TestTopics topics = new TestTopics(cluster.access(), TestTopics.Start.EMPTY)) {
                 current.get().withTopics(clients.topics(), topics.now());
             }

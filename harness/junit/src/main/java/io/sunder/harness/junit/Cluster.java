@@ -64,11 +64,9 @@ public final class Cluster {
 
     /** Returns the brokers, in the order of their ids. */
     public List<Broker> brokers() {
-        return brokers(run.get().liveOrEnded().roles().brokers());
-    }
-
-    private static List<Broker> brokers(List<Integer> ids) {
-        return ids.stream().map(Broker::new).toList();
+        return run.get().liveOrEnded().roles().brokers().stream()
+                .map(Broker::new)
+                .toList();
     }
 
     /**
@@ -77,10 +75,7 @@ public final class Cluster {
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
     public Optional<Broker> leader(Partition partition) {
-        Roles roles = run.get().live().roles();
-        return roles.leader(known(partition.toString(), roles.partitions())).stream()
-                .mapToObj(Broker::new)
-                .findFirst();
+        return view(partition).leader();
     }
 
     /**
@@ -89,37 +84,40 @@ public final class Cluster {
      * @throws IllegalArgumentException if the run's topics have no such partition
      */
     public List<Broker> isr(Partition partition) {
-        Roles roles = run.get().live().roles();
-        return brokers(roles.isr(known(partition.toString(), roles.partitions())));
+        return view(partition).isr();
     }
 
-    /** Waits until a partition has a leader, and returns it. Like all waits, it fails the test after two minutes. */
+    private PartitionView view(Partition partition) {
+        Roles roles = run.get().live().roles();
+        known(partition.toString(), roles.partitions());
+        return PartitionView.of(partition, roles);
+    }
+
+    /**
+     * Waits until a partition has a leader, and returns it. Like all waits, it logs what it sees once it has taken five
+     * seconds, and fails the test after two minutes.
+     */
     public Broker awaitLeader(Partition partition) {
-        return awaitLeader(partition, any -> true);
+        return await("a leader", partition, now -> now.leader().isPresent())
+                .leader()
+                .orElseThrow();
     }
 
     /** Waits until another broker than {@code old} leads a partition, and returns it. */
     public Broker awaitNewLeader(Partition partition, Broker old) {
-        return awaitLeader(partition, Predicate.not(old::equals));
-    }
-
-    private Broker awaitLeader(Partition partition, Predicate<Broker> wanted) {
-        return Waits.until(
-                        Waits.TIMEOUT,
-                        () -> leader(partition),
-                        leader -> leader.filter(wanted).isPresent(),
-                        leader -> partition
-                                + leader.map(same -> " is still led by " + same).orElse(" has no leader"))
-                .orElseThrow();
+        Predicate<PartitionView> replaced =
+                now -> now.leader().filter(Predicate.not(old::equals)).isPresent();
+        return await("a leader other than " + old, partition, replaced).leader().orElseThrow();
     }
 
     /** Waits until the ISR of a partition has exactly this many brokers, and returns them. */
     public List<Broker> awaitIsrSize(Partition partition, int size) {
-        return Waits.until(
-                Waits.TIMEOUT,
-                () -> isr(partition),
-                isr -> isr.size() == size,
-                isr -> "the ISR of " + partition + " is " + isr + ", but " + size + " brokers were expected");
+        return await("an ISR of size " + size, partition, now -> now.isr().size() == size)
+                .isr();
+    }
+
+    private PartitionView await(String goal, Partition partition, Predicate<PartitionView> condition) {
+        return run.get().waits().until(goal, Waits.TIMEOUT, () -> view(partition), condition, PartitionView::describe);
     }
 
     /** Rejects an unknown partition, which would otherwise look leaderless and make a test wait forever. */

@@ -63,6 +63,14 @@ public final class Nemesis {
         return inject("isolate", node);
     }
 
+    /**
+     * Partitions the network into two sides: these nodes, and all other brokers and controllers. Traffic between the
+     * sides is held until the fault is healed. Clients still reach every broker.
+     */
+    public ActiveFault halves(Nodes side) {
+        return inject("halves", ScenarioKeys.of("side", NodeRole.yaml(side)));
+    }
+
     /** Kills brokers. Healing restarts them with empty disks. */
     public ActiveFault wipe(Nodes brokers) {
         return inject("wipe", brokers);
@@ -105,7 +113,7 @@ public final class Nemesis {
         String id = "manual-" + run.nextFault();
         InjectedFault injected = Waits.unchecked(() -> live.nemesis()
                 .inject(ScheduleReader.readOne(id, fault, live.scenario().names())));
-        return new ActiveFault(live.nemesis(), injected);
+        return new ActiveFault(live.nemesis(), injected, run.waits());
     }
 
     /** Heals all active faults and waits until they are healed. */

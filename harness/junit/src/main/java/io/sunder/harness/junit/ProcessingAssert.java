@@ -96,8 +96,13 @@ public final class ProcessingAssert {
         new Nemesis(run).heal();
         Map<TopicPartition, PartitionOffsets> first = new HashMap<>();
         try (TestTopics topics = run.topics()) {
-            ProcessingState last =
-                    Waits.lastState(timeout, () -> read(topics, output, exactlyOnce, first), ProcessingState::isFinal);
+            ProcessingState last = run.waits()
+                    .lastState(
+                            "every record of " + input + " to reach " + output,
+                            timeout,
+                            () -> read(topics, output, exactlyOnce, first),
+                            ProcessingState::isFinal,
+                            ProcessingState::describe);
             last.requirePassed(last.isFinal() ? List.of() : List.of("waited for " + DurationText.format(timeout)));
         }
     }

@@ -19,6 +19,11 @@ record ProcessingState(ResultCounts counts, List<Item> incomplete, boolean exact
         return incomplete.isEmpty() && counts.missing().result() == Result.PASSED;
     }
 
+    /** Returns what is still missing, or that nothing is. */
+    String describe() {
+        return isFinal() ? "all have" : (incomplete.isEmpty() ? counts.missing() : incomplete.get(0)).reason();
+    }
+
     List<Item> items() {
         List<Item> items = new ArrayList<>(incomplete);
         items.add(counts.missing());

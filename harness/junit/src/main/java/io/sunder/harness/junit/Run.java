@@ -1,5 +1,6 @@
 package io.sunder.harness.junit;
 
+import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.workloads.time.Clock;
 import java.nio.file.Path;
@@ -42,20 +43,27 @@ public final class Run {
      */
     public void awaitAcknowledged(long count, Duration timeout) {
         long before = run.live().progress().acknowledged();
-        Waits.until(
-                timeout,
-                () -> acknowledged() - before,
-                more -> more >= count,
-                more -> "only " + more + " of " + count + " further sends were acknowledged");
+        run.waits()
+                .until(
+                        count + " more acknowledged sends",
+                        timeout,
+                        () -> acknowledged() - before,
+                        more -> more >= count,
+                        more -> more + " so far; "
+                                + PartitionView.of(
+                                                partition(), run.liveOrEnded().roles())
+                                        .describe());
     }
 
     /** Lets the workload and the active faults continue for the given time. */
     public void continueFor(Duration time) {
         run.live();
+        run.console().progressIfSlow("continuing for " + DurationText.format(time));
         Waits.unchecked(() -> {
             Clock.system().sleep(time.toNanos());
             return time;
         });
+        run.console().endPhase();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.sunder.harness.junit;
 
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
@@ -85,10 +86,12 @@ final class SunderExtension
             String name = TestSettings.name(ofClass.getRequiredTestClass(), "all");
             RunSettings settings = RelocatingClassLoader.during(
                     () -> TestSettings.of(annotation, name, ofClass.getUniqueId(), ofClass::getConfigurationParameter));
-            ofClass.getStore(NAMESPACE)
-                    .put(
-                            ClassCluster.class,
-                            RelocatingClassLoader.during(() -> new ClassCluster(annotation, settings)));
+            try (Console console =
+                    TestConsole.open(ofClass.getRequiredTestClass().getSimpleName())) {
+                console.progress("starting the cluster of the class");
+                ClassCluster cluster = RelocatingClassLoader.during(() -> new ClassCluster(annotation, settings));
+                ofClass.getStore(NAMESPACE).put(ClassCluster.class, cluster);
+            }
         }
         return shared(ofClass).orElseThrow().view();
     }
@@ -122,9 +125,13 @@ final class SunderExtension
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
         RunSettings settings =
                 TestSettings.of(annotation, test, context.getUniqueId(), context::getConfigurationParameter);
+        long invocation = TestSettings.invocation(context.getUniqueId());
+        String label = invocation == 1 ? test : test + " #" + invocation;
         if (settings.runtime().runsInWorker()) {
             requireNoLiveParameters(test, context.getRequiredTestMethod());
-            return TestRun.simulate(settings);
+            try (Console console = TestConsole.open(label)) {
+                return TestRun.simulate(settings, console);
+            }
         }
         Optional<ClassCluster> shared = shared(context);
         if (shared.isPresent() && !shared.get().isFor(annotation)) {
@@ -135,9 +142,11 @@ final class SunderExtension
         CLASSES.getOrDefault(context.getRequiredTestClass(), context)
                 .getStore(NAMESPACE)
                 .put(List.of(HAS_BEGUN, context.getRequiredTestClass()), true);
+        Console console = TestConsole.open(label);
         return shared.isPresent()
-                ? shared.get().begin(settings)
-                : TestRun.begin(settings, !annotation.scenario().isEmpty(), List.of(annotation.clientTopics()));
+                ? shared.get().begin(settings, console)
+                : TestRun.begin(
+                        settings, !annotation.scenario().isEmpty(), console, List.of(annotation.clientTopics()));
     }
 
     private static void requireNoLiveParameters(String test, Method method) {

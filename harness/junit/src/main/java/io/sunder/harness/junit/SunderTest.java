@@ -53,8 +53,29 @@ public @interface SunderTest {
     /** Kafka's settings of all nodes, such as {@code "replica.lag.time.max.ms=30000"}. */
     String[] properties() default {};
 
+    /** The racks, which are assigned to the brokers round-robin in the order of their ids. */
+    String[] racks() default {};
+
+    /** What Sunder's own clients do. Defaults to the scenario's workload, or {@link WorkloadType#LOG}. */
+    WorkloadType workload() default WorkloadType.DEFAULT;
+
+    /** The workload's sends per second; 0 means as many as possible. Defaults to the scenario's, or 500. */
+    int rate() default -1;
+
+    /** The number of the workload's producers. Defaults to the scenario's, or 4. */
+    int producers() default -1;
+
+    /** The number of the workload's consumers that read during the faults. Defaults to the scenario's, or 3. */
+    int consumers() default -1;
+
+    /** The size of the values that the workload sends, in bytes. Defaults to the scenario's, or 100. */
+    int recordSize() default -1;
+
     /** Kafka's settings of the producers of Sunder's workload, such as {@code "acks=1"}. */
     String[] producer() default {};
+
+    /** Kafka's settings of the consumers of Sunder's workload, such as {@code "max.poll.records=10"}. */
+    String[] consumer() default {};
 
     /**
      * Guarantees that must hold whatever the settings allow, such as {@code "no-duplicates"}, in addition to those of
@@ -76,7 +97,7 @@ public @interface SunderTest {
     boolean trust() default false;
 
     /**
-     * Scenario YAML for all that the other attributes lack, such as {@code workload}. It excludes {@link #scenario}.
+     * Scenario YAML for all that the other attributes lack, such as {@code security}. It excludes {@link #scenario}.
      */
     String settings() default "";
 

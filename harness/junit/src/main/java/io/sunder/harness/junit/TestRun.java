@@ -4,6 +4,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClientAccess;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.RunListener;
@@ -39,6 +40,7 @@ final class TestRun implements RunListener, AutoCloseable {
 
     private final RunSettings settings;
     private final boolean fullScenario;
+    private final Console console;
     private final Overtime overtime;
     private final Interruption stop = new Interruption();
     private final Thread shutdownHook = new Thread(stop::force, "sunder-test-end");
@@ -59,7 +61,9 @@ final class TestRun implements RunListener, AutoCloseable {
         RunResult execute(Interruption stop, TestRun run) throws InterruptedException, IOException;
     }
 
-    TestRun(RunSettings settings, boolean fullScenario) {
+    /** Creates a run that reports its progress to a console, and closes it at the end. */
+    TestRun(RunSettings settings, boolean fullScenario, Console console) {
+        this.console = console;
         this.settings = settings;
         this.fullScenario = fullScenario;
         this.overtime = new Overtime(settings.scenario().limits().minAcknowledged());
@@ -68,23 +72,25 @@ final class TestRun implements RunListener, AutoCloseable {
     /**
      * Starts a run and waits until its workload has started. A {@code fullScenario} runs at least until its time limit.
      */
-    static TestRun begin(RunSettings settings, boolean fullScenario, List<String> clientTopics)
+    static TestRun begin(RunSettings settings, boolean fullScenario, Console console, List<String> clientTopics)
             throws InterruptedException {
         // Only a test that has the cluster's address can have clients of its own.
         return begin(
                         settings,
                         fullScenario,
-                        (stop, run) -> new ScenarioRunner(settings, Console.silent(), stop, Clock.system())
+                        console,
+                        (stop, run) -> new ScenarioRunner(settings, console, stop, Clock.system())
                                 .with(new ExternalClients(clientTopics, false, () -> run.addressRequested))
                                 .execute(Instant.now(), run))
                 .withTopics(clientTopics, TestTopics.Start.EMPTY);
     }
 
     /** Like the other {@code begin}, for a run that need not have a cluster of its own. */
-    static TestRun begin(RunSettings settings, boolean fullScenario, Execution execution) throws InterruptedException {
+    static TestRun begin(RunSettings settings, boolean fullScenario, Console console, Execution execution)
+            throws InterruptedException {
         // Initialize SLF4J first: threads that race to initialize it would get substitute loggers.
         LoggerFactory.getILoggerFactory();
-        TestRun run = new TestRun(settings, fullScenario);
+        TestRun run = new TestRun(settings, fullScenario, console);
         Runtime.getRuntime().addShutdownHook(run.shutdownHook);
         Thread thread = new Thread(() -> run.execute(execution), "sunder-test-run");
         thread.setDaemon(true);
@@ -99,10 +105,11 @@ final class TestRun implements RunListener, AutoCloseable {
     }
 
     /** Runs a scenario to its end in a simulation, so that the test can only examine the result. */
-    static TestRun simulate(RunSettings settings) {
+    static TestRun simulate(RunSettings settings, Console console) {
         Validation.require(settings);
         InstalledSunder sunder = InstalledSunder.get();
-        TestRun run = new TestRun(settings, true);
+        TestRun run = new TestRun(settings, true, console);
+        console.progressIfSlow("simulating the run");
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), Instant.now());
         run.created(directory);
@@ -116,7 +123,7 @@ final class TestRun implements RunListener, AutoCloseable {
     }
 
     private void execute(Execution execution) {
-        try {
+        try (console) {
             result.complete(execution.execute(stop, this));
             // A cluster that never became ready has a verdict, but no workload to wait for.
             live.completeExceptionally(new IllegalStateException(
@@ -134,7 +141,16 @@ final class TestRun implements RunListener, AutoCloseable {
 
     @Override
     public void started(LiveRun now) {
+        console.endPhase();
         live.complete(now);
+    }
+
+    Console console() {
+        return console;
+    }
+
+    Waits waits() {
+        return new Waits(console::print, () -> liveOrEnded().nemesis().injected());
     }
 
     /** Returns how the test's own clients connect. */
@@ -216,6 +232,10 @@ final class TestRun implements RunListener, AutoCloseable {
 
     /** Heals all faults, performs the final read and checks the history. Further calls return the same result. */
     History finish() throws InterruptedException {
+        if (fullScenario && !result.isDone()) {
+            console.progressIfSlow("running until the time limit of "
+                    + DurationText.format(settings.scenario().limits().time()));
+        }
         historyRequested = true;
         return new History(get(result), outcome -> asserted = Optional.of(outcome));
     }

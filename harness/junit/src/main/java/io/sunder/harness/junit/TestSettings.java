@@ -180,11 +180,29 @@ final class TestSettings {
                     .toList();
             overrides = overrides.set(attribute.apply("topics"), topics, "topics");
         }
-        for (Map.Entry<String, String> setting :
-                pairs(annotation.producer(), test).entrySet()) {
-            overrides = overrides.set(
-                    attribute.apply("producer"), setting.getValue(), "workload", "producer", setting.getKey());
+        if (annotation.racks().length > 0) {
+            overrides = overrides.set(attribute.apply("racks"), List.of(annotation.racks()), "racks");
         }
+        overrides = overrides
+                .setIfGiven(attribute.apply("workload"), annotation.workload().scenarioName(), "workload", "name")
+                .setIfGiven(attribute.apply("rate"), YamlMapping.unless(-1, annotation.rate()), "workload", "rate")
+                .setIfGiven(
+                        attribute.apply("producers"),
+                        YamlMapping.unless(-1, annotation.producers()),
+                        "workload",
+                        "producers")
+                .setIfGiven(
+                        attribute.apply("consumers"),
+                        YamlMapping.unless(-1, annotation.consumers()),
+                        "workload",
+                        "consumers")
+                .setIfGiven(
+                        attribute.apply("recordSize"),
+                        YamlMapping.unless(-1, annotation.recordSize()),
+                        "workload",
+                        "record-size");
+        overrides = withClient(overrides, attribute.apply("producer"), "producer", pairs(annotation.producer(), test));
+        overrides = withClient(overrides, attribute.apply("consumer"), "consumer", pairs(annotation.consumer(), test));
         Optional<String> target = parameter.apply("sunder.target");
         if (target.isPresent()) {
             return overrides.target("sunder.target", target.get());
@@ -192,6 +210,14 @@ final class TestSettings {
         return annotation.target().isEmpty()
                 ? overrides
                 : overrides.target(attribute.apply("target"), annotation.target());
+    }
+
+    private static Overrides withClient(Overrides before, String origin, String client, Map<String, String> settings) {
+        Overrides overrides = before;
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            overrides = overrides.set(origin, setting.getValue(), "workload", client, setting.getKey());
+        }
+        return overrides;
     }
 
     private static Map<String, Object> keys(Topic topic, String test) {
@@ -239,7 +265,8 @@ final class TestSettings {
         return name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH)).replaceFirst("^[._-]", "x");
     }
 
-    private static long invocation(String uniqueId) {
+    /** Returns which invocation of a repeated or parameterized test has a unique id, from 1. */
+    static long invocation(String uniqueId) {
         Matcher matcher = INVOCATION.matcher(uniqueId);
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 1;
     }

@@ -2,6 +2,7 @@ package io.sunder.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.histories.history.Guarantee;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -48,6 +49,14 @@ class SupportedApiTest {
                                 && ALLOWED_PACKAGES.stream().noneMatch(name::startsWith)))
                 .as("signatures with an internal type")
                 .isEmpty();
+    }
+
+    @Test
+    void aTestCanNameEveryGuaranteeWithoutAnotherPackage() throws Exception {
+        for (Guarantee guarantee : Guarantee.values()) {
+            assertThat(SunderAssertions.class.getField(guarantee.name()).get(null))
+                    .isEqualTo(guarantee);
+        }
     }
 
     @Test

@@ -5,16 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.runtime.LinkEngine;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.harness.scenario.WorkloadParser;
 import io.sunder.workloads.workload.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -60,8 +63,12 @@ class TestSettingsTest {
     void anExpectationInTheSettingsCountsLikeOneInAScenario() {
         RunSettings settings = of(ExpectsInvalid.class, PLAIN, Map.of());
 
-        assertEquals("invalid", new TestRun(settings, false).expected().verdict());
-        assertEquals("invalid", new TestRun(settings, true).expected().verdict());
+        assertEquals(
+                "invalid",
+                new TestRun(settings, false, Console.silent()).expected().verdict());
+        assertEquals(
+                "invalid",
+                new TestRun(settings, true, Console.silent()).expected().verdict());
     }
 
     @Test
@@ -264,6 +271,63 @@ class TestSettingsTest {
                         .cluster()
                         .properties());
         assertMessage(TooManyBrokers.class, "@SunderTest(brokers)");
+    }
+
+    @SunderTest(
+            racks = {"a", "b"},
+            workload = WorkloadType.FOLLOWER_READ,
+            rate = 0,
+            producers = 2,
+            consumers = 5,
+            recordSize = 300,
+            consumer = "max.poll.records=10")
+    private static final class TypedWorkload {}
+
+    @SunderTest(workload = WorkloadType.GROUP, settings = "workload: {rate: 70}")
+    private static final class WorkloadBesideSettings {}
+
+    @SunderTest(rate = 70, settings = "workload: {name: group}")
+    private static final class RateBesideSettings {}
+
+    @SunderTest(rate = -5)
+    private static final class NegativeRate {}
+
+    @Test
+    void racksAndTheWorkloadNeedNoYaml() {
+        var scenario = of(TypedWorkload.class, PLAIN, Map.of()).scenario();
+
+        assertEquals(List.of("a", "b", "a"), Racks.of(scenario));
+        assertEquals("follower-read", scenario.workload().kind().name());
+        assertEquals(
+                List.of(0, 2, 5, 300),
+                Stream.of(Workload.RATE, Workload.PRODUCERS, Workload.CONSUMERS, Workload.RECORD_SIZE)
+                        .map(scenario.workload()::get)
+                        .toList());
+        assertEquals("10", scenario.workload().get(Workload.CONSUMER).get("max.poll.records"));
+        assertMessage(NegativeRate.class, "@SunderTest(rate)");
+    }
+
+    @Test
+    void anAttributeKeepsTheOtherSettingsOfTheWorkload() {
+        for (Class<?> annotated : List.of(WorkloadBesideSettings.class, RateBesideSettings.class)) {
+            var workload = of(annotated, PLAIN, Map.of()).scenario().workload();
+
+            assertEquals("group", workload.kind().name());
+            assertEquals(70, workload.get(Workload.RATE));
+        }
+    }
+
+    /** An application is described by its commands, which only a scenario has. */
+    @Test
+    void everyWorkloadButAnApplicationHasAType() {
+        assertEquals(
+                WorkloadParser.ALL.stream()
+                        .map(kind -> kind.name())
+                        .filter(name -> !name.equals("application"))
+                        .toList(),
+                Stream.of(WorkloadType.values())
+                        .flatMap(type -> type.scenarioName().stream())
+                        .toList());
     }
 
     @Test

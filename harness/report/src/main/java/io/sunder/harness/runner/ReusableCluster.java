@@ -166,7 +166,8 @@ public final class ReusableCluster implements AutoCloseable {
      *
      * @param end ends this run early
      */
-    public RunResult execute(RunSettings given, ExternalClients clients, Interruption end, RunListener listener)
+    public RunResult execute(
+            RunSettings given, ExternalClients clients, Console console, Interruption end, RunListener listener)
             throws InterruptedException, IOException {
         List<TopicSpec> lasting = given.scenario().topics().stream()
                 .map(topic -> new TopicSpec(
@@ -179,7 +180,7 @@ public final class ReusableCluster implements AutoCloseable {
                 .toList();
         ScenarioRunner runner = new ScenarioRunner(
                         given.withScenario(given.scenario().withTopics(lasting), given.text()),
-                        Console.silent(),
+                        console,
                         end,
                         Clock.system())
                 .with(clients);
