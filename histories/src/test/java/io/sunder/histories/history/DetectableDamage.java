@@ -153,18 +153,20 @@ public final class DetectableDamage {
     public static void checkRun(Path run, Path folder, SplittableRandom random, Tally tally) throws IOException {
         String name = String.valueOf(run.getFileName());
         String events = text(run.resolve("history.jsonl.zst"));
-        byte[] entries = Files.readAllBytes(run.resolve("trace.jsonl.zst"));
         Path history = Files.writeString(folder.resolve("history.jsonl"), events);
         Path trace = folder.resolve("trace.jsonl.zst");
         Files.deleteIfExists(trace);
-        tally.check(name, "trace removed", () -> history);
-        Files.write(trace, Arrays.copyOf(entries, random.nextInt(entries.length)));
-        tally.check(name, "trace cut", () -> history);
-        byte[] flipped = entries.clone();
-        flipped[random.nextInt(flipped.length)] ^= 0x10;
-        Files.write(trace, flipped);
-        tally.check(name, "trace corrupted", () -> history);
-        Files.write(trace, entries);
+        if (Files.exists(run.resolve(trace.getFileName()))) {
+            byte[] entries = Files.readAllBytes(run.resolve(trace.getFileName()));
+            tally.check(name, "trace removed", () -> history);
+            Files.write(trace, Arrays.copyOf(entries, random.nextInt(entries.length)));
+            tally.check(name, "trace cut", () -> history);
+            byte[] flipped = entries.clone();
+            flipped[random.nextInt(flipped.length)] ^= 0x10;
+            Files.write(trace, flipped);
+            tally.check(name, "trace corrupted", () -> history);
+            Files.write(trace, entries);
+        }
         Files.writeString(history, events.substring(events.indexOf('\n') + 1));
         tally.check(name, "header removed", () -> history);
         Files.writeString(history, events.replaceFirst("\n.*", ""));

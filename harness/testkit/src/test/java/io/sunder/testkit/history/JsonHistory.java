@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -123,6 +124,15 @@ public final class JsonHistory {
             copy.add(event);
         }
         return copy;
+    }
+
+    /** Returns a copy whose events are numbered without gaps, which would be missing evidence. */
+    public JsonHistory renumbered() {
+        long[] indexes = events.keySet().stream().mapToLong(Long::longValue).toArray();
+        return withIndexes(index -> {
+            int position = Arrays.binarySearch(indexes, index);
+            return position >= 0 ? position : -position - 1;
+        });
     }
 
     /**

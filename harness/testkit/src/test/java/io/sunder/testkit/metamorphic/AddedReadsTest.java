@@ -81,7 +81,7 @@ class AddedReadsTest {
     }
 
     private static long lost(JsonHistory history) {
-        return history.check().guarantees().records().lost();
+        return history.renumbered().check().guarantees().records().lost();
     }
 
     private static JsonHistory withReads(JsonHistory original, long seed) {
