@@ -44,6 +44,7 @@ public record StutterFault(Selector nodes, Duration paused, Duration running) im
                             key("running", ScalarSyntax.DURATION, "The time between two pauses.")
                                     .orElse("100ms")),
                     StutterFault::read)
+            .worded("{targets} {starts|start} pausing for {paused} at a time", "{targets} {runs|run} without pauses again")
             // Every target whose nodes can be paused supports this fault too.
             .inFamily(PauseFault.KIND.family());
 

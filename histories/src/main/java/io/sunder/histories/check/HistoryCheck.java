@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,9 +92,15 @@ public final class HistoryCheck {
      * @param maxExamples the maximum number of examples of each kind and class; all findings are counted
      */
     public static Verdict check(HistorySource source, int maxExamples) {
+        return check(source, maxExamples, (history, verdict) -> {});
+    }
+
+    static Verdict check(HistorySource source, int maxExamples, BiConsumer<HistoryIndex, Verdict> afterCheck) {
         TraceFile trace = TraceFile.of(source).preloaded();
         HistoryIndex history = HistoryIndex.of(source);
-        return verdict(source, history, new Checkers(history, trace, maxExamples, Optional.empty()));
+        Verdict verdict = verdict(source, history, new Checkers(history, trace, maxExamples, Optional.empty()));
+        afterCheck.accept(history, verdict);
+        return verdict;
     }
 
     /**

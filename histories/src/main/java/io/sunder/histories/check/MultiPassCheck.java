@@ -34,6 +34,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -104,13 +105,18 @@ public final class MultiPassCheck {
      * Checks a history in one pass and, if memory runs out, again in several. The parameters are those of
      * {@link #check}.
      *
+     * @param afterOnePass receives the index and the verdict, if one pass was enough
      * @throws OutOfMemoryError if the history does not fit in memory and is not a regular file
      */
     public static Verdict checkWithFallback(
-            HistorySource source, int maxExamples, Path scratch, Consumer<String> progress)
+            HistorySource source,
+            int maxExamples,
+            Path scratch,
+            Consumer<String> progress,
+            BiConsumer<HistoryIndex, Verdict> afterOnePass)
             throws IOException, InterruptedException {
         try {
-            return HistoryCheck.check(source, maxExamples);
+            return HistoryCheck.check(source, maxExamples, afterOnePass);
         } catch (OutOfMemoryError e) {
             if (source.file().filter(Files::isRegularFile).isEmpty()) {
                 throw e; // a pipe cannot be read twice

@@ -24,6 +24,11 @@ public record GuaranteeResult(Guarantee guarantee, Status status, String summary
         /** The guarantee was broken although the contract or the requirements forbid that. The verdict is invalid. */
         VIOLATED;
 
+        /** Returns the name used in tables, in which only a violation stands out. */
+        public String word() {
+            return this == VIOLATED ? name() : json().replace('-', ' ');
+        }
+
         /** Returns the name used in files, for example {@code not-checked}. */
         public String json() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -54,8 +59,7 @@ public record GuaranteeResult(Guarantee guarantee, Status status, String summary
 
     /** Returns the name and the status in two columns, as in {@code durability        VIOLATED   }. */
     public String label() {
-        String word = status == Status.VIOLATED ? status.name() : status.json().replace('-', ' ');
-        return String.format(Locale.ROOT, "%-16s  %-11s", guarantee.json(), word);
+        return String.format(Locale.ROOT, "%-16s  %-11s", guarantee.json(), status.word());
     }
 
     /** Returns the summary, followed by the gaps that it does not already state. */

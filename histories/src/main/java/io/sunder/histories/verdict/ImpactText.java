@@ -5,6 +5,7 @@ import static io.sunder.histories.verdict.FaultImpact.time;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,8 +34,8 @@ public final class ImpactText {
     public static List<String> cells(FaultImpact row) {
         return List.of(
                 row.label(),
-                row.writeOutage().map(outage -> time((double) outage.ms())).orElse(NONE),
-                row.readOutage().map(outage -> time((double) outage.ms())).orElse(NONE),
+                length(row.writeOutage()),
+                length(row.readOutage()),
                 row.latency().map(sends -> time(sends.p50Ms())).orElse(NONE),
                 row.latency().map(sends -> time(sends.p99Ms())).orElse(NONE),
                 number(row.offeredPerSecond()),
@@ -50,16 +51,26 @@ public final class ImpactText {
 
     /** Returns the table with aligned columns, as one line for the titles and one for each row. */
     static List<String> lines(List<FaultImpact> impacts) {
-        List<List<String>> rows = Stream.concat(
-                        Stream.of(COLUMNS), impacts.stream().map(ImpactText::cells))
-                .toList();
-        String format = IntStream.range(0, COLUMNS.size() - 1)
+        return aligned(
+                Stream.concat(Stream.of(COLUMNS), impacts.stream().map(ImpactText::cells))
+                        .toList(),
+                COLUMNS.size() - 1);
+    }
+
+    /** Returns the cell for an outage. */
+    public static String length(Optional<Downtime> outage) {
+        return outage.map(time -> time((double) time.ms())).orElse(NONE);
+    }
+
+    /** Pads the first {@code columns} cells of each row: a label to the left, and figures to the right. */
+    public static List<String> aligned(List<List<String>> rows, int columns) {
+        String format = IntStream.range(0, columns)
                 .mapToObj(column -> (column == 0 ? "%-" : "%")
                         + rows.stream()
                                 .mapToInt(row -> row.get(column).length())
                                 .max()
                                 .orElseThrow() + "s  ")
-                .collect(Collectors.joining("", "", "%s"));
+                .collect(Collectors.joining("", "", "%s".repeat(rows.get(0).size() - columns)));
         return rows.stream()
                 .map(row -> String.format(Locale.ROOT, format, row.toArray()).stripTrailing())
                 .toList();

@@ -17,7 +17,6 @@ import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +29,7 @@ public final class RunOutput {
     public RunOutput(Console console, Verdict verdict, Decision decision) {
         this.console = console;
         this.verdict = verdict;
-        this.summary = TerminalVerdict.of(verdict, decision);
+        this.summary = TerminalVerdict.of(verdict, decision, console.isVerbose());
         printDetails(console, verdict);
     }
 
@@ -43,7 +42,7 @@ public final class RunOutput {
     /** Adds the scenario's expectation, unless that is the usual {@code valid}. */
     RunOutput expecting(ExpectedVerdict expected) {
         if (!expected.equals(ExpectedVerdict.VALID)) {
-            summary.add(Rank.IMPORTANT, "expected", expected.describe() + ", as the scenario's 'expect' says");
+            summary.addInFull("expected", expected.describe() + ", as the scenario's 'expect' says");
         }
         return this;
     }
@@ -51,8 +50,7 @@ public final class RunOutput {
     /** Says whether the run shows the bug that its scenario describes. */
     void reproducing(ReproducedBug bug, RunDirectory run) {
         List<String> differences = bug.differences(verdict, run.logs());
-        summary.add(
-                Rank.IMPORTANT,
+        summary.addInFull(
                 "bug",
                 differences.isEmpty()
                         ? "reproduces " + bug.ticket()
@@ -61,7 +59,7 @@ public final class RunOutput {
 
     /** Adds what the user's own programs have appended to the history. */
     RunOutput appended(String description) {
-        summary.add(Rank.ESSENTIAL, "appended", description);
+        summary.addInFull("appended", description);
         return this;
     }
 
@@ -78,15 +76,15 @@ public final class RunOutput {
                 .distinct()
                 .forEach(parts::add);
         if (!parts.isEmpty()) {
-            summary.add(Rank.IMPORTANT, "baseline", String.join("; ", parts));
+            summary.addInFull("baseline", String.join("; ", parts));
         }
         FindingSummary.of(List.of(result), known).lines().forEach(console::detail);
         return this;
     }
 
     /** Prints the verdict, which does not have to wait for the automatic replay and the report. */
-    public void printVerdict(RunDirectory run) {
-        console.conclude(summary.leaveRoomFor(sequel(run, verdict, true)));
+    public void printVerdict() {
+        console.conclude(summary);
     }
 
     /** Prints what follows the verdict once the run's directory is complete. */
@@ -95,10 +93,10 @@ public final class RunOutput {
         SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID)
                 .filter(SimulationSummary::diverged)
                 .ifPresent(simulation -> simulation.lines().forEach(console::detail));
-        console.verbatim(console.render(sequel(run, verdict, Files.exists(run.report()))));
+        console.verbatim(console.render(sequel(run, verdict)));
     }
 
-    private static TerminalSummary sequel(RunDirectory run, Verdict verdict, boolean hasReport) {
+    private static TerminalSummary sequel(RunDirectory run, Verdict verdict) {
         TerminalSummary sequel = TerminalSummary.sequel();
         SimulationSummary.of(run.path(), verdict.outcome() == Outcome.INVALID).ifPresent(simulation -> {
             List<String> evidence = new ArrayList<>(simulation.confirmation());
@@ -111,10 +109,7 @@ public final class RunOutput {
                 sequel.add(Rank.IMPORTANT, "evidence", String.join("; ", evidence));
             }
         });
-        if (hasReport) {
-            sequel.addPath("report", NextCommands.relative(run.report()));
-        }
-        NextCommands.add(sequel, NextCommands.name(run), verdict.leading().isPresent());
+        NextCommands.addForRun(sequel, run, verdict.leading().isPresent());
         return sequel;
     }
 }

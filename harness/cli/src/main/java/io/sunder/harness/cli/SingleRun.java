@@ -170,12 +170,13 @@ final class SingleRun {
             ResolvedScenario resolved, Baseline known, Console console, Interruption stop, GracefulShutdown shutdown)
             throws InterruptedException {
         RunSettings settings = resolved.settings;
-        console.print("scenario  " + settings.scenario().name() + " on "
+        console.detail("scenario  " + settings.scenario().name() + " on "
                 + settings.cluster().target() + ", seed " + settings.scenario().seed());
         own.debug.announce(console);
         try {
             RunResult result = new ScenarioRunner(settings, console, stop, Clock.system())
                     .keepingData(own.keepData)
+                    .showingTimeline()
                     .announcingVerdictTo(checked -> shutdown.exitWith(printVerdict(resolved, checked, known, console)))
                     .execute(Instant.now());
             RunOutput.printSequel(console, result.directory(), result.verdict());
@@ -202,7 +203,7 @@ final class SingleRun {
                 RunItem.of(result.verdict(), expected, classified.findings().groups()))));
         RunOutput output = new RunOutput(console, result.verdict(), decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
-        output.expecting(expected).comparing(classified, known).printVerdict(result.directory());
+        output.expecting(expected).comparing(classified, known).printVerdict();
         return ExitCode.of(decision);
     }
 

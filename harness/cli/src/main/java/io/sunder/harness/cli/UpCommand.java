@@ -91,16 +91,14 @@ final class UpCommand implements Callable<Integer> {
                 GracefulShutdown shutdown = new GracefulShutdown(stop);
                 UpListener listener = new UpListener(written, program, console, stop, Clock.system())) {
             RunSettings settings = options.settings(listener.scenario(), ScenarioWriter.text(listener.scenario()));
-            console.print(
-                    "scenario  " + written.name() + " on " + settings.cluster().target() + ", seed "
-                            + settings.scenario().seed());
             RunResult result = new ScenarioRunner(settings, console.withoutLiveStatus(), stop, Clock.system())
                     .with(listener.clients())
+                    .showingTimeline()
                     .execute(Instant.now(), listener);
             Decision decision = Decision.of(options.withSkipped(listener.items(result.verdict())));
             RunOutput output = new RunOutput(console, result.verdict(), decision);
             listener.describeAppended().ifPresent(output::appended);
-            output.printVerdict(result.directory());
+            output.printVerdict();
             RunOutput.printSequel(console, result.directory(), result.verdict());
             return shutdown.exitWith(ExitCode.of(decision));
         } catch (StoppedException e) {

@@ -59,11 +59,11 @@ class AbruptTerminationIT {
             String signal = SIGNALS.get(i % SIGNALS.size());
             Path place = Files.createDirectory(folder.resolve(i + "-" + signal));
             try (SunderProcess sunder =
-                    SunderProcess.start(place, "run", scenario(), "--target", TARGET, "--rate=200")) {
+                    SunderProcess.start(place, "run", scenario(), "--target", TARGET, "--rate=200", "--verbose")) {
                 boolean atWork = random.nextInt(4) > 0;
                 if (atWork) {
                     await().atMost(90, SECONDS)
-                            .until(() -> sunder.output().contains("acked")
+                            .until(() -> sunder.output().contains("sends acknowledged")
                                     || !sunder.handle().isAlive());
                 }
                 long moment = 100L + random.nextInt(MAX_DELAY_MS);
@@ -128,8 +128,8 @@ class AbruptTerminationIT {
         if (!sunder.handle().isAlive()) {
             count("over before");
         } else if (signal.equals("KILL")) {
-            boolean recording =
-                    sunder.output().contains("acked") && !sunder.output().contains("final ");
+            boolean recording = sunder.output().contains("sends acknowledged")
+                    && !sunder.output().contains("final ");
             long killed = System.currentTimeMillis();
             sunder.handle().destroyForcibly();
             killed(place, recording, killed, what);

@@ -60,8 +60,8 @@ class DockerRunsIT {
     void ctrlCHealsChecksAndRemovesEveryContainer() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("small.yaml"), ONE_NODE.formatted("5m"));
 
-        try (SunderProcess sunder =
-                SunderProcess.start(folder, "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m")) {
+        try (SunderProcess sunder = SunderProcess.start(
+                folder, "run", "small.yaml", "--verbose", "--runtime", "docker", "--ready-timeout", "3m")) {
             await().atMost(5, MINUTES)
                     .until(() -> sunder.output().contains("witness paused")
                             || !sunder.handle().isAlive());
@@ -106,7 +106,7 @@ class DockerRunsIT {
     void twoRunsAtOnceLeaveEachOtherAlone() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("small.yaml"), ONE_NODE.formatted("8s"));
         List<String> arguments =
-                List.of("run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m", "--store");
+                List.of("run", "small.yaml", "--verbose", "--runtime", "docker", "--ready-timeout", "3m", "--store");
         try (SunderProcess one = SunderProcess.start(folder, with(arguments, "one"));
                 SunderProcess two = SunderProcess.start(folder, with(arguments, "two"))) {
             for (SunderProcess each : List.of(one, two)) {
@@ -125,7 +125,15 @@ class DockerRunsIT {
                 ONE_NODE.formatted("15s").replace("target: target-broker", "controllers: 3"));
 
         Ended ended = SunderProcess.run(
-                folder, Duration.ofMinutes(8), "run", "small.yaml", "--runtime", "docker", "--ready-timeout", "3m");
+                folder,
+                Duration.ofMinutes(8),
+                "run",
+                "small.yaml",
+                "--verbose",
+                "--runtime",
+                "docker",
+                "--ready-timeout",
+                "3m");
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
         Instant committed = firstLogged("controller-*", "High watermark set");

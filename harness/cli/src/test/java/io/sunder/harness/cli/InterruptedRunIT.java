@@ -45,7 +45,8 @@ class InterruptedRunIT {
     void healsChecksAndEndsWithinFifteenSecondsOfASignal(String signal, String target)
             throws IOException, InterruptedException {
         Files.writeString(folder.resolve("interrupted.yaml"), SCENARIO);
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "interrupted.yaml", "--target", target)) {
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "interrupted.yaml", "--verbose", "--target", target)) {
             awaitOutput(sunder, "witness dead");
             List<ProcessHandle> nodes = sunder.handle().descendants().toList();
             assertEquals(3, nodes.size(), sunder.output());
@@ -67,8 +68,9 @@ class InterruptedRunIT {
     @Test
     void aSuspendedHarnessIsReported() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("still.yaml"), "{name: still, target: target-broker, time-limit: 9s}");
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "still.yaml", SunderProcess.LIGHT)) {
-            awaitOutput(sunder, "acked");
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "still.yaml", "--verbose", SunderProcess.LIGHT)) {
+            awaitOutput(sunder, "sends acknowledged");
             sunder.signal("STOP");
             SECONDS.sleep(4);
             sunder.signal("CONT");
@@ -96,7 +98,7 @@ class InterruptedRunIT {
     @Test
     void aKilledHarnessLeavesAReadableHistoryAndNoNodes() throws IOException, InterruptedException {
         try (SunderProcess sunder =
-                SunderProcess.start(folder, "run", "--target", "target-broker", SunderProcess.LIGHT)) {
+                SunderProcess.start(folder, "run", "--target", "target-broker", "--verbose", SunderProcess.LIGHT)) {
             awaitOutput(sunder, "begin ");
             List<ProcessHandle> nodes = sunder.handle().descendants().toList();
 

@@ -46,8 +46,8 @@ class RuntimesAgreeIT {
                 ScenarioLibrary.text("common-faults")
                         .orElseThrow()
                         .replace("min-acknowledged: 1000", "min-acknowledged: 100"));
-        List<String> arguments = new ArrayList<>(
-                List.of("run", "common-faults.yaml", "--rate=80", "--runtime", runtime, "--ready-timeout", "3m"));
+        List<String> arguments = new ArrayList<>(List.of(
+                "run", "common-faults.yaml", "--rate=80", "--verbose", "--runtime", runtime, "--ready-timeout", "3m"));
         arguments.addAll(List.of("--toxiproxy", engine.equals("program") ? program() : engine));
         if (engine.equals("container")) {
             program();

@@ -6,6 +6,7 @@ import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ParseErrors;
 import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.io.yaml.YamlValue.Entries;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param terminatesNodes whether the fault terminates nodes, so that {@code restart-after} may specify its duration
  * @param needsSimulation whether only a simulation can inject the fault
  * @param excludedFromRandom why random schedules exclude the fault; empty if they include it
+ * @param wording the sentences of a timeline, as templates; see {@link #worded(String, String)}
  * @param reader parses the key's value, which has the key's syntax
  */
 public record FaultKind(
@@ -26,6 +28,7 @@ public record FaultKind(
         boolean terminatesNodes,
         boolean needsSimulation,
         Optional<String> excludedFromRandom,
+        Wording wording,
         Reader<YamlValue> reader) {
 
     /** Parses a fault from a value, or from the entries of a mapping. */
@@ -37,7 +40,8 @@ public record FaultKind(
 
     /** Returns a kind that random schedules include and that does not terminate nodes. */
     public static FaultKind of(KeySyntax key, String example, Reader<YamlValue> reader) {
-        return new FaultKind(key, example, key.name(), false, false, Optional.empty(), reader);
+        return new FaultKind(
+                key, example, key.name(), false, false, Optional.empty(), Wording.ofKind(key.name()), reader);
     }
 
     /** Returns a kind whose value is a mapping. */
@@ -81,27 +85,53 @@ public record FaultKind(
     /** Returns a copy that is suggested to users who write one of these names. */
     public FaultKind withSynonyms(String... names) {
         return new FaultKind(
-                key.withSynonyms(names), example, family, terminatesNodes, needsSimulation, excludedFromRandom, reader);
+                key.withSynonyms(names),
+                example,
+                family,
+                terminatesNodes,
+                needsSimulation,
+                excludedFromRandom,
+                wording,
+                reader);
     }
 
     /** Returns a copy that targets support together with the other kinds of a family. */
     public FaultKind inFamily(String name) {
-        return new FaultKind(key, example, name, terminatesNodes, needsSimulation, excludedFromRandom, reader);
+        return new FaultKind(key, example, name, terminatesNodes, needsSimulation, excludedFromRandom, wording, reader);
+    }
+
+    /**
+     * Returns a copy with the sentences that a timeline shows when the fault is injected and healed. They may contain
+     * {@code {targets}}, the singular and plural of a word as in {@code {is|are}}, and keys of {@link Fault#yaml} in
+     * braces.
+     */
+    public FaultKind worded(String injected, String healed) {
+        return worded(new Wording(injected, Optional.of(healed)));
+    }
+
+    /** Like {@link #worded(String, String)}, for a fault whose heal undoes nothing. */
+    public FaultKind worded(String injected) {
+        return worded(new Wording(injected, Optional.empty()));
+    }
+
+    public FaultKind worded(Wording text) {
+        return new FaultKind(key, example, family, terminatesNodes, needsSimulation, excludedFromRandom, text, reader);
     }
 
     /** Returns a copy that terminates nodes. */
     public FaultKind terminatingNodes() {
-        return new FaultKind(key, example, family, true, needsSimulation, excludedFromRandom, reader);
+        return new FaultKind(key, example, family, true, needsSimulation, excludedFromRandom, wording, reader);
     }
 
     /** Returns a copy that only a simulation can inject. */
     public FaultKind onlyInSimulation() {
-        return new FaultKind(key, example, family, terminatesNodes, true, excludedFromRandom, reader);
+        return new FaultKind(key, example, family, terminatesNodes, true, excludedFromRandom, wording, reader);
     }
 
     /** Returns a copy that random schedules exclude. */
     public FaultKind excludedFromRandom(String reason) {
-        return new FaultKind(key, example, family, terminatesNodes, needsSimulation, Optional.of(reason), reader);
+        return new FaultKind(
+                key, example, family, terminatesNodes, needsSimulation, Optional.of(reason), wording, reader);
     }
 
     @Override

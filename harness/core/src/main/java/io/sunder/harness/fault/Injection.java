@@ -1,7 +1,9 @@
 package io.sunder.harness.fault;
 
 import io.sunder.histories.history.event.FaultEffects;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +13,12 @@ import java.util.Optional;
 public interface Injection {
     /** Returns the affected links or nodes, such as {@code 2>1} or {@code broker-1}. */
     List<String> targets();
+
+    /** Returns the sentences of a timeline for this injection of a fault. */
+    default Wording wording(Fault fault) {
+        Map<?, ?> settings = fault.withoutSecrets().yaml() instanceof Map<?, ?> keys ? keys : Map.of();
+        return fault.kind().wording().filled(targets(), settings);
+    }
 
     /** Returns the effects of a successful injection. Called before {@link #start()}. */
     FaultEffects effects();

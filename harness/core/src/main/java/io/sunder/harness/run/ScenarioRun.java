@@ -36,6 +36,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
+import io.sunder.histories.history.RunHeading;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
             RunClients.checkHandshake(run);
             try (TestBed bed = TestBed.setUp(run)) {
                 // External clients need the address, even if the console is quiet.
-                Consumer<String> output = run.externalClients().isPresent() ? console::result : console::print;
+                Consumer<String> output = run.externalClients().isPresent() ? console::result : console::detail;
                 output.accept("bootstrap " + bed.cluster().bootstrapServers());
                 recordOn(bed, new RunTopics(bed.brokers()), listener);
             }
@@ -149,6 +150,9 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         TopicContracts initial = setup.prepare(parts, clients.hello());
         Provenance provenance = RunProvenance.of(run.settings(), setup.describeNodes(initial), clients.hello());
         HistoryHeader header = RunHeader.of(initial.scenario(), run.directory(), initial.settings(), provenance);
+        run.console()
+                .print(RunHeading.of(
+                        header, provenance, bed.brokers().endpoints().size()));
         controller.skipToEnd();
         long traceBytes = (long) run.scenario().limits().traceMb() << 20;
         try (RunJournal journal = new RunJournal(run.directory().history(), header, run.console(), run.clock());

@@ -1,36 +1,37 @@
 package io.sunder.harness.report;
 
 import static io.sunder.histories.verdict.GuaranteeText.counted;
+import static org.apache.commons.lang3.StringUtils.rightPad;
 
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
-import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.history.TargetText;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.FaultImpact;
+import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
-import io.sunder.histories.verdict.Guarantees;
+import io.sunder.histories.verdict.ImpactText;
 import io.sunder.histories.verdict.RiskySetting;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.CompletionCounts;
+import io.sunder.histories.verdict.Verdict.FaultSummary;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.histories.verdict.VerdictText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Summarizes a verdict for the terminal: what happened, why, the guarantees, and what was tested. {@link VerdictText}
- * has the rest.
+ * Summarizes a verdict for the terminal: the answer, the guarantees that did not simply hold, the cause, and the cost
+ * of the faults. {@link VerdictText} has the rest.
  */
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
@@ -38,98 +39,196 @@ public final class TerminalVerdict {
     private static final int MAX_EVIDENCE = 3;
     private static final int MAX_UNCHECKED = 3;
     private static final int MAX_CLEANED_TOPICS = 2;
-    private static final int MAX_COSTS = 2;
+    private static final int MAX_COSTS = 3;
+    private static final int MAX_KINDS_LENGTH = 20;
 
-    private TerminalVerdict() {}
+    private final Verdict verdict;
+    private final TerminalSummary summary;
+
+    private TerminalVerdict(Verdict verdict, TerminalSummary summary) {
+        this.verdict = verdict;
+        this.summary = summary;
+    }
 
     /** Returns a summary to which the command adds its own statements and the next commands. */
     public static TerminalSummary of(Verdict verdict) {
-        return of(verdict, Decision.of(verdict));
+        return of(verdict, Decision.of(verdict), false);
     }
 
-    /** Like {@link #of(Verdict)}, for a job that has more to decide than this verdict. */
-    public static TerminalSummary of(Verdict verdict, Decision decision) {
-        Guarantees guarantees = verdict.guarantees();
+    /**
+     * Like {@link #of(Verdict)}, for a job that has more to decide than this verdict.
+     *
+     * @param verbose whether to list all guarantees, and the settings
+     */
+    public static TerminalSummary of(Verdict verdict, Decision decision, boolean verbose) {
         TerminalSummary summary = decision.summary();
-        if (!decision.sentence().equals(guarantees.headline())) {
-            summary.add(Rank.ESSENTIAL, "verdict", verdict.outcome().json() + ": " + guarantees.headline());
+        TerminalVerdict text = new TerminalVerdict(verdict, summary);
+        text.addGuarantees(verbose);
+        summary.addInFull("", "");
+        if (!decision.sentence().equals(verdict.guarantees().headline())) {
+            summary.addInFull(
+                    "verdict",
+                    verdict.outcome().json() + ": " + verdict.guarantees().headline());
         }
-        summary.addAll(Rank.ESSENTIAL, "waived", verdict.guarantees().waived(), MAX_WARNINGS);
-        summary.addAll(Rank.ESSENTIAL, "warning", verdict.warnings(), MAX_WARNINGS);
+        text.addReasons();
+        text.addCaveats();
+        if (verbose) {
+            verdict.guarantees().settings().abbreviate().ifPresent(line -> summary.addInFull("settings", line));
+        } else if (verdict.application().isEmpty()) { // an application's sends are not recorded
+            text.addCosts();
+        }
+        return summary;
+    }
+
+    private void addGuarantees(boolean all) {
+        List<GuaranteeResult> results = verdict.guarantees().results();
+        List<GuaranteeResult> listed =
+                results.stream().filter(result -> all || needsRow(result)).toList();
+        int nameWidth = listed.stream()
+                .mapToInt(result -> result.guarantee().json().length())
+                .max()
+                .orElse(0);
+        int statusWidth = listed.stream()
+                .mapToInt(result -> result.status().word().length())
+                .max()
+                .orElse(0);
+        for (GuaranteeResult result : listed) {
+            String label = rightPad(result.guarantee().json(), nameWidth) + "  "
+                    + rightPad(result.status().word(), statusWidth);
+            summary.addRow(colour(result.status()), label, result.describe());
+        }
+        List<GuaranteeResult> others =
+                results.stream().filter(result -> !listed.contains(result)).toList();
+        List<Guarantee> allowed = withStatus(others, Status.ALLOWED);
+        if (!allowed.isEmpty()) {
+            summary.addRow(
+                    Colour.YELLOW,
+                    "broken, but allowed:",
+                    TargetText.joined(allowed.stream().map(Guarantee::json).toList()));
+        }
+        List<Guarantee> held = withStatus(others, Status.HELD);
+        List<String> parts = new ArrayList<>(held.stream()
+                .filter(guarantee -> guarantee == Guarantee.DURABILITY || guarantee == Guarantee.MONOTONIC_READS)
+                .map(Guarantee::json)
+                .toList());
+        if (held.size() > parts.size()) {
+            parts.add(counted(held.size() - parts.size(), "other guarantee"));
+        }
+        if (!parts.isEmpty()) {
+            summary.addRow(Colour.GREEN, TargetText.joined(parts) + " held", "");
+        }
+    }
+
+    private static List<Guarantee> withStatus(List<GuaranteeResult> results, Status status) {
+        return results.stream()
+                .filter(result -> result.status() == status)
+                .map(GuaranteeResult::guarantee)
+                .toList();
+    }
+
+    /** Returns whether a guarantee decides the verdict, or lacks evidence. A violation outranks what is allowed. */
+    private boolean needsRow(GuaranteeResult result) {
+        return switch (result.status()) {
+            case VIOLATED, UNDECIDED -> true;
+            case ALLOWED -> verdict.outcome() != Outcome.INVALID;
+            case HELD -> !result.gaps().isEmpty();
+            case NOT_CHECKED -> applies(result.guarantee());
+        };
+    }
+
+    /** Two guarantees concern only clients that use transactions or groups. */
+    private boolean applies(Guarantee guarantee) {
+        if (verdict.application().isPresent() || verdict.requirements().has(guarantee)) {
+            return true;
+        }
+        return switch (guarantee) {
+            case ATOMICITY -> verdict.operations().containsKey(OperationKind.TXN.json());
+            case PROCESSING -> verdict.operations().containsKey(OperationKind.COMMIT.json());
+            default -> true;
+        };
+    }
+
+    private void addReasons() {
         List<String> reasons = verdict.reasons();
         reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));
         verdict.responsibility().ifPresent(text -> summary.addInFull("cause", text));
         reasons.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "cause", step));
         if (verdict.outcome() == Outcome.UNKNOWN) {
-            summary.addAll(Rank.ESSENTIAL, "because", verdict.unknownMessages(), MAX_REASONS);
+            addAll("because", verdict.unknownMessages(), MAX_REASONS);
+        } else if (verdict.outcome() == Outcome.INVALID) {
+            addAll("also", verdict.unknownMessages(), 1);
         }
-        guarantees
-                .results()
-                .forEach(result -> summary.addRow(colour(result.status()), result.label(), result.describe()));
-        guarantees.settings().abbreviate().ifPresent(text -> summary.add(Rank.ESSENTIAL, "settings", text));
-        if (!verdict.requirements().words().isEmpty()) {
-            summary.add(Rank.ESSENTIAL, "require", verdict.requirements().toString());
-        }
-        verdict.clients().ifPresent(coverage -> addClients(summary, coverage, verdict));
-        counts(verdict, AnomalyClass.VIOLATION).ifPresent(text -> summary.add(Rank.IMPORTANT, "violated", text));
-        if (verdict.outcome() == Outcome.INVALID) {
-            summary.addAll(Rank.IMPORTANT, "also", verdict.unknownMessages(), 1);
-        }
-        ClientSuspicion.of(verdict).ifPresent(suspicion -> summary.add(Rank.IMPORTANT, "client", suspicion.describe()));
-        counts(verdict, AnomalyClass.UNDECIDED).ifPresent(text -> summary.add(Rank.OPTIONAL, "undecided", text));
-        counts(verdict, AnomalyClass.ALLOWED).ifPresent(text -> summary.add(Rank.OPTIONAL, "allowed", text));
+        ClientSuspicion.of(verdict).ifPresent(suspicion -> summary.addInFull("client", suspicion.describe()));
         if (!verdict.riskySettings().isEmpty()) {
-            summary.add(Rank.IMPORTANT, "risky", RiskySetting.summarize(verdict.riskySettings()));
-        }
-        verdict.application()
-                .ifPresent(application -> summary.addAll(Rank.ESSENTIAL, "note", application.notes(), MAX_UNCHECKED));
-        // The cause of a broker's violation matters more than the number of operations.
-        boolean secondary =
-                verdict.outcome() == Outcome.INVALID && verdict.application().isEmpty();
-        addCosts(summary, verdict, secondary ? Rank.OPTIONAL : Rank.IMPORTANT);
-        summary.add(secondary ? Rank.OPTIONAL : Rank.IMPORTANT, "workload", workload(verdict));
-        summary.addAll(Rank.IMPORTANT, "cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
-        verdict.provenance().ifPresent(tested -> summary.add(Rank.IMPORTANT, "tested", describe(tested)));
-        return summary;
-    }
-
-    /**
-     * Adds the costliest faults, and the time without faults for comparison. An application's sends are not recorded.
-     */
-    private static void addCosts(TerminalSummary summary, Verdict verdict, Rank first) {
-        List<FaultImpact> rows = verdict.application().isPresent() ? List.of() : verdict.impacts();
-        List<FaultImpact> costliest = rows.stream()
-                .filter(row -> !row.faults().isEmpty())
-                .sorted(Comparator.comparingDouble(FaultImpact::costMs).reversed())
-                .limit(MAX_COSTS)
-                .toList();
-        List<String> texts = Stream.concat(
-                        costliest.stream(),
-                        rows.stream()
-                                .filter(row ->
-                                        row.faults().isEmpty() && row.latency().isPresent()))
-                .map(TerminalVerdict::describe)
-                .toList();
-        for (int i = 0; i < texts.size(); i++) {
-            String caveat = i == 0 && verdict.isSimulated() ? " (" + FaultImpact.SIMULATED + ")" : "";
-            summary.add(i == 0 ? first : Rank.OPTIONAL, "cost", texts.get(i) + caveat);
+            summary.addInFull("risky", RiskySetting.summarize(verdict.riskySettings()));
         }
     }
 
-    private static String describe(FaultImpact row) {
-        return row.label() + ": " + row.describe()
-                + row.longestOutage()
-                        .flatMap(FaultImpact.Downtime::reason)
-                        .map(reason -> "; " + reason)
-                        .orElse("");
+    /** Adds what limits the meaning of the verdict. */
+    private void addCaveats() {
+        addAll("waived", verdict.guarantees().waived(), MAX_WARNINGS);
+        addAll("warning", verdict.warnings(), MAX_WARNINGS);
+        if (!verdict.requirements().words().isEmpty()) {
+            summary.addInFull("require", verdict.requirements().toString());
+        }
+        verdict.clients().ifPresent(this::addClients);
+        verdict.application().ifPresent(application -> addAll("note", application.notes(), MAX_UNCHECKED));
+        addAll("cleanup", CleanupText.lines(verdict), MAX_CLEANED_TOPICS);
+        // Without this line, the verdict would be taken for that of a release.
+        verdict.provenance()
+                .map(Provenance::defects)
+                .filter(defects -> !defects.isEmpty())
+                .ifPresent(defects -> summary.addInFull(
+                        "tested",
+                        "planted " + (defects.size() == 1 ? "defect " : "defects ") + String.join(", ", defects)));
     }
 
-    private static void addClients(TerminalSummary summary, ClientCoverage coverage, Verdict verdict) {
-        summary.add(Rank.ESSENTIAL, "clients", coverage.headline());
+    private void addClients(ClientCoverage coverage) {
+        summary.addInFull("clients", coverage.headline());
         coverage.firstLoss()
                 .filter(loss -> !verdict.reasons().contains(loss))
                 .ifPresent(loss -> summary.addInFull("clients", loss));
-        summary.addAll(Rank.IMPORTANT, "unchecked", coverage.limits(), MAX_UNCHECKED);
+        addAll("unchecked", coverage.limits(), MAX_UNCHECKED);
+    }
+
+    /** Adds the first {@code limit} texts in full, and the number of the others. */
+    private void addAll(String label, List<String> texts, int limit) {
+        texts.stream().limit(limit).forEach(text -> summary.addInFull(label, text));
+        if (texts.size() > limit) {
+            summary.addInFull(label, "(and " + (texts.size() - limit) + " more)");
+        }
+    }
+
+    /** Adds a table of the costliest faults, in the order of the timeline. Faults that overlap share a row. */
+    private void addCosts() {
+        List<List<String>> rows = new ArrayList<>();
+        verdict.impacts().stream()
+                .filter(row -> !row.faults().isEmpty())
+                .sorted(Comparator.comparingDouble(FaultImpact::costMs).reversed())
+                .limit(MAX_COSTS)
+                .sorted(Comparator.comparingLong(row -> row.faults().get(0).beginNanos()))
+                .forEach(row -> rows.add(costs(row)));
+        if (!rows.isEmpty()) {
+            rows.add(0, List.of("faults", "no writes", "no reads", "p99", "failed sends"));
+            ImpactText.aligned(rows, rows.get(0).size()).forEach(line -> summary.addInFull("cost", line));
+            if (verdict.isSimulated()) {
+                summary.addInFull("cost", "(" + FaultImpact.SIMULATED + ")");
+            }
+        }
+    }
+
+    private static List<String> costs(FaultImpact row) {
+        String kinds = row.faults().stream().map(FaultSummary::kind).distinct().collect(Collectors.joining(", "));
+        String faults = kinds.length() <= MAX_KINDS_LENGTH || row.faults().size() == 1
+                ? kinds
+                : counted(row.faults().size(), "fault");
+        return List.of(
+                String.format(
+                        Locale.ROOT, "%s at %.1f s", faults, row.faults().get(0).beginNanos() / 1e9),
+                ImpactText.length(row.writeOutage()),
+                ImpactText.length(row.readOutage()),
+                row.latency().map(sends -> FaultImpact.time(sends.p99Ms())).orElse("-"),
+                String.format(Locale.ROOT, "%,d", row.failedSends()));
     }
 
     private static Colour colour(Status status) {
@@ -139,57 +238,5 @@ public final class TerminalVerdict {
             case HELD -> Colour.GREEN;
             case NOT_CHECKED -> Colour.PLAIN;
         };
-    }
-
-    /** Returns a text such as {@code lost-write 12, duplicate 1}; empty if there is no anomaly of the class. */
-    private static Optional<String> counts(Verdict verdict, AnomalyClass anomalyClass) {
-        return Optional.of(verdict.findings().stream()
-                        .filter(found -> found.anomalyClass() == anomalyClass)
-                        .map(found -> String.format(
-                                Locale.ROOT, "%s %,d", found.kind().json(), found.count()))
-                        .collect(Collectors.joining(", ")))
-                .filter(text -> !text.isEmpty());
-    }
-
-    private static String workload(Verdict verdict) {
-        List<String> parts = new ArrayList<>();
-        verdict.application().ifPresent(application -> parts.add(application.describe()));
-        verdict.witness().ifPresent(found -> parts.add(found.describe()));
-        for (OperationKind kind : List.of(OperationKind.SEND, OperationKind.TXN, OperationKind.POLL)) {
-            CompletionCounts counts = verdict.operations().get(kind.json());
-            if (counts != null && verdict.application().isEmpty()) {
-                long all = counts.ok() + counts.fail() + counts.info();
-                parts.add(counted(all, kind == OperationKind.TXN ? "transaction" : kind.json())
-                        + (all == counts.ok() ? "" : String.format(Locale.ROOT, " (%,d ok)", counts.ok())));
-            }
-        }
-        parts.add(counted(verdict.faults().size(), "fault"));
-        parts.add(counted(verdict.events(), "event"));
-        return String.join(", ", parts);
-    }
-
-    /** Planted defects come first: without them, the verdict would be taken for that of a release. */
-    private static String describe(Provenance tested) {
-        List<String> parts = new ArrayList<>();
-        if (!tested.defects().isEmpty()) {
-            parts.add((tested.defects().size() == 1 ? "planted defect " : "planted defects ")
-                    + String.join(", ", tested.defects()));
-        }
-
-        parts.add(name(tested.broker()) + (tested.simulated() ? " in simulation" : ""));
-        if (!tested.upgrades().isEmpty()) {
-            parts.add("switched to " + String.join(", ", tested.upgrades()));
-        }
-        if (!tested.builtInClient()) {
-            parts.add("client " + name(tested.client()));
-        }
-        if (!tested.settings().isEmpty()) {
-            parts.add(counted(tested.settings().size(), "non-default setting"));
-        }
-        return String.join("; ", parts);
-    }
-
-    private static String name(Provenance.Software program) {
-        return program.name() + program.version().map(version -> " " + version).orElse("");
     }
 }

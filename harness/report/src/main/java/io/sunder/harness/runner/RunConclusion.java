@@ -35,6 +35,7 @@ final class RunConclusion {
     private final Console console;
     private final Scenario written;
     private final boolean keepData;
+    private final Consumer<CheckedHistory> onChecked;
     private final ReportPreparation preparation = new ReportPreparation();
 
     /**
@@ -42,8 +43,10 @@ final class RunConclusion {
      *
      * @param written the scenario before its random faults were drawn
      * @param keepData whether the nodes' partition logs are kept regardless of size
+     * @param onChecked receives the checked history, even that of an aborted run
      */
-    RunConclusion(RunContext run, Scenario written, boolean keepData) {
+    RunConclusion(RunContext run, Scenario written, boolean keepData, Consumer<CheckedHistory> onChecked) {
+        this.onChecked = onChecked;
         this.run = run;
         this.settings = run.settings();
         this.directory = run.directory();
@@ -76,6 +79,7 @@ final class RunConclusion {
      */
     RunResult conclude(CheckedHistory checked, Consumer<RunResult> onVerdict) {
         saveVerdict(checked.verdict());
+        onChecked.accept(checked);
         FollowUp followUp = followUp();
         if (followUp != FollowUp.NONE) {
             condense(checked.verdict().findings()); // signatures need the dumps
@@ -135,6 +139,7 @@ final class RunConclusion {
                     // The run may have been aborted because the disk is full.
                     problem.addSuppressed(e);
                 }
+                onChecked.accept(checked);
                 condense(verdict.findings());
                 RunResult result = RunResult.of(directory, checked);
                 report(checked, result);
@@ -148,6 +153,7 @@ final class RunConclusion {
         } else {
             condense(List.of());
         }
+        console.print("run       " + directory.path());
         throw problem;
     }
 }

@@ -2,6 +2,7 @@ package io.sunder.harness.runner;
 
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.report.TerminalTimeline;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.directory.RunDirectory;
@@ -30,6 +31,7 @@ public final class ScenarioRunner {
     private final Interruption stop;
     private final Clock clock;
     private boolean keepData;
+    private boolean showsTimeline;
     private Optional<ExternalClients> externalClients = Optional.empty();
     private Consumer<RunResult> onVerdict = result -> {};
 
@@ -48,6 +50,12 @@ public final class ScenarioRunner {
     /** Sets whether the nodes' partition logs are kept regardless of size. By default, large logs are only dumped. */
     public ScenarioRunner keepingData(boolean enabled) {
         keepData = enabled;
+        return this;
+    }
+
+    /** Has the {@linkplain TerminalTimeline timeline} printed as soon as the history is checked. */
+    public ScenarioRunner showingTimeline() {
+        showsTimeline = true;
         return this;
     }
 
@@ -79,7 +87,9 @@ public final class ScenarioRunner {
         }
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), now);
-        console.print("run       " + directory.path());
+        // The user's own clients find the cluster's addresses there.
+        Consumer<String> output = externalClients.isPresent() ? console::print : console::detail;
+        output.accept("run       " + directory.path());
         listener.created(directory);
         saveScenario(directory);
         RunConclusion conclusion = conclusion(directory);
@@ -126,6 +136,10 @@ public final class ScenarioRunner {
 
     /** Returns the steps that follow the run in a directory. */
     RunConclusion conclusion(RunDirectory directory) {
-        return new RunConclusion(context(directory), written.scenario(), keepData);
+        return new RunConclusion(context(directory), written.scenario(), keepData, checked -> {
+            if (showsTimeline) {
+                TerminalTimeline.print(checked.history(), checked.verdict(), console);
+            }
+        });
     }
 }

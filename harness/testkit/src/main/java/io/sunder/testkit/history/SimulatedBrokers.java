@@ -147,7 +147,8 @@ final class SimulatedBrokers {
         String id = "f" + faults;
         FaultEffects effects = FaultEffects.implied(faultKind, targets);
         Optional<String> none = Optional.empty();
-        journal.record(new FaultEvent.Begun(faultKind, id, targets, false, effects, none, none, none, false));
+        journal.record(new FaultEvent.Begun(
+                faultKind, id, targets, false, effects, Optional.empty(), none, none, none, false));
         String witness = (1 + random.nextInt(90_000)) + " bytes were blocked";
         journal.record(new FaultEvent.Witnessed(faultKind, id, targets, false, witness, false));
         fault = Optional.of(new FaultEvent.Ended(

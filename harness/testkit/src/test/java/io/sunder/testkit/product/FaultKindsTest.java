@@ -2,6 +2,7 @@ package io.sunder.testkit.product;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -9,11 +10,16 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultFixture;
 import io.sunder.harness.fault.FaultKind;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.link.BridgeFault;
 import io.sunder.harness.fault.link.LinkFault;
+import io.sunder.harness.fault.link.MajorityRingFault;
+import io.sunder.harness.fault.link.NetworkPartitionFault;
 import io.sunder.harness.fault.nemesis.FaultKinds;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +76,25 @@ class FaultKindsTest {
     @MethodSource("kinds")
     void eachIsDescribedInOneLine(FaultKind kind) {
         assertFalse(kind.description().isBlank() || kind.description().contains("\n"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faults")
+    void eachHasACompleteSentenceForTheTimeline(Fault fault) {
+        // The injections on links supply the subject, and the whole sentence of a network partition.
+        if (fault instanceof NetworkPartitionFault
+                || fault instanceof BridgeFault
+                || fault instanceof MajorityRingFault) {
+            return;
+        }
+        Map<Object, Object> settings = new HashMap<>(Map.of("traffic", "requests"));
+        if (fault.yaml() instanceof Map<?, ?> keys) {
+            settings.putAll(keys);
+        }
+        Wording filled = fault.kind().wording().filled(List.of("broker-1"), settings);
+
+        assertNotEquals(Wording.ofKind(fault.kind().name()), fault.kind().wording());
+        assertFalse(filled.toString().contains("{"), filled::toString);
     }
 
     @Test

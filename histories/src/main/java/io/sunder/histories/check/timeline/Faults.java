@@ -6,8 +6,10 @@ import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.FaultEvent.Begun;
 import io.sunder.histories.history.event.FaultEvent.Ended;
 import io.sunder.histories.history.event.FaultEvent.Witnessed;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
+import io.sunder.histories.history.event.StepEvent;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
 import java.util.ArrayList;
@@ -135,6 +137,7 @@ public final class Faults {
     private final List<String> unmatchedEndErrors = new ArrayList<>();
     private final Set<Long> failedInCluster = new HashSet<>();
     private final Map<Long, String> notesByBeginEvent = new HashMap<>();
+    private final Map<Long, Wording> wordingsByBeginEvent = new HashMap<>();
     private final Map<String, Integer> unpaired = new LinkedHashMap<>();
     private final RunNotes notes = new RunNotes();
     private final Set<Integer> possibleCoordinators = new HashSet<>();
@@ -159,6 +162,8 @@ public final class Faults {
             notes.add(pause, event.index());
         } else if (value instanceof NemesisEvent.TraceCompleted trace) {
             notes.add(trace);
+        } else if (value instanceof StepEvent step) {
+            notes.add(step, event.index());
         } else if (value instanceof NemesisEvent.Unpaired other) {
             unpaired.merge(other.f(), 1, Integer::sum);
         }
@@ -192,6 +197,7 @@ public final class Faults {
                 OptionalLong.empty(),
                 OptionalLong.empty());
         active.put(id, started);
+        value.wording().ifPresent(wording -> wordingsByBeginEvent.put(event.index(), wording));
         hasTopicDeletion |= value.effects().any(Effect.TOPIC_DELETION);
     }
 
@@ -231,6 +237,12 @@ public final class Faults {
     /** Returns the {@code note} of a fault's end event, which says why the fault had no effect. */
     public Optional<String> note(RecordedFault fault) {
         return Optional.ofNullable(notesByBeginEvent.get(fault.beginIndex()));
+    }
+
+    /** Returns what a timeline says about a fault. If its events do not say, that is its kind and its targets. */
+    public Wording wording(RecordedFault fault) {
+        return wordingsByBeginEvent.getOrDefault(
+                fault.beginIndex(), Wording.ofKind(fault.kind()).filled(fault.targets(), Map.of()));
     }
 
     /** Returns whether a fault could not be healed because the cluster failed an administrative request. */

@@ -4,17 +4,21 @@ import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.NemesisEvent.HarnessPause;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
+import io.sunder.histories.history.event.StepEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Collects the nemesis events that describe a run instead of a fault. */
 public final class RunNotes {
     private final Map<NoteKind, List<String>> problems = new EnumMap<>(NoteKind.class);
     private final List<HarnessPause> harnessPauses = new ArrayList<>();
     private final List<MissingEvidence> missingEvidence = new ArrayList<>();
+    private final Map<Long, StepEvent> steps = new TreeMap<>();
     private long lastPauseEvent = EventIndex.NONE;
     private Optional<String> traceChecksum = Optional.empty();
 
@@ -33,6 +37,15 @@ public final class RunNotes {
 
     void add(NemesisEvent.TraceCompleted trace) {
         traceChecksum = Optional.of(trace.checksum());
+    }
+
+    void add(StepEvent step, long event) {
+        steps.put(event, step);
+    }
+
+    /** Returns the bindings of names and the ends of waits, by event index. */
+    public Map<Long, StepEvent> steps() {
+        return Collections.unmodifiableMap(steps);
     }
 
     private List<String> problemsOf(NoteKind kind) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.sunder.histories.history.StrictJson.Minimum;
 import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
+import io.sunder.histories.history.TargetText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -36,6 +38,7 @@ public sealed interface FaultEvent extends NemesisEvent {
             List<String> targets,
             boolean optional,
             FaultEffects effects,
+            Optional<Wording> wording,
             Optional<String> trigger,
             Optional<String> witness,
             Optional<String> error,
@@ -66,6 +69,21 @@ public sealed interface FaultEvent extends NemesisEvent {
             @Minimum(0) OptionalLong healInvoked,
             boolean atStart)
             implements FaultEvent {}
+
+    /** What a timeline says when a fault is injected, and when it is healed unless that undoes nothing. */
+    record Wording(String injected, Optional<String> healed) {
+        /** Returns the templates for a kind of fault that has none of its own. */
+        public static Wording ofKind(String kind) {
+            return new Wording(kind + " begins on {targets}", Optional.of(kind + " ends on {targets}"));
+        }
+
+        /** Treats both sentences as templates, and {@linkplain TargetText#fill completes} them. */
+        public Wording filled(List<String> targets, Map<?, ?> settings) {
+            return new Wording(
+                    TargetText.fill(injected, targets, settings),
+                    healed.map(text -> TargetText.fill(text, targets, settings)));
+        }
+    }
 
     /** The cause of a failed heal, if it is not the harness. */
     enum ErrorSource {

@@ -11,13 +11,17 @@ import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Verbosity;
 import io.sunder.harness.io.console.TerminalSummary;
-import io.sunder.harness.io.console.TerminalSummary.Rank;
+import io.sunder.harness.report.TerminalTimeline;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.histories.check.MultiPassCheck;
+import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.check.timeline.NodeIncarnations;
 import io.sunder.histories.history.HistoryException;
 import io.sunder.histories.history.IoReason;
+import io.sunder.histories.history.RunHeading;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
@@ -99,7 +103,7 @@ public final class CheckCommand implements Callable<Integer> {
         List<HistoryInput> files = inputs.resolve(histories);
         List<Integer> codes = new ArrayList<>();
         for (HistoryInput file : files) {
-            codes.add(check(file));
+            codes.add(check(file, files.size() == 1 && !json));
             if (files.size() > 1 && !json) {
                 System.out.println();
             }
@@ -128,11 +132,11 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Prints the verdict of one file, or its error, so that an unreadable file does not stop the others. */
-    private int check(HistoryInput input) throws InterruptedException {
+    private int check(HistoryInput input, boolean withTimeline) throws InterruptedException {
         HistorySource source = StoreOption.source(input.origin());
         try {
             source = input.source().get();
-            Verdict verdict = verdict(source);
+            Verdict verdict = verdict(source, withTimeline);
             print(verdict, input.arguments());
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
@@ -154,7 +158,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private Verdict verdict(HistorySource source) throws IOException, InterruptedException {
+    private Verdict verdict(HistorySource source, boolean withTimeline) throws IOException, InterruptedException {
         // Progress must not mix with verdicts that another program reads.
         try (Console console = verbosity.open(!StandardOutput.isTerminal())) {
             console.progressIfSlow("checking " + source.where());
@@ -162,8 +166,26 @@ public final class CheckCommand implements Callable<Integer> {
             return multiPass
                     ? MultiPassCheck.check(
                             source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
-                    : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress);
+                    : MultiPassCheck.checkWithFallback(
+                            source, maxExamples(), scratch.directory, progress, (history, verdict) -> {
+                                if (withTimeline) {
+                                    console.endPhase();
+                                    printTimeline(history, verdict);
+                                }
+                            });
         }
+    }
+
+    /** Prints what a run has printed before its verdict, if Sunder has recorded the history. */
+    private void printTimeline(HistoryIndex history, Verdict verdict) {
+        verdict.provenance().ifPresent(tested -> {
+            Console console = StandardOutput.console().withVerbosity(verbosity.level());
+            NodeIncarnations nodes = history.cluster().incarnations();
+            int brokers = nodes.nodes().size() - nodes.controllers().size();
+            console.print(Printable.line(RunHeading.of(history.header().orElseThrow(), tested, brokers)));
+            TerminalTimeline.print(history, verdict, console);
+            console.print("");
+        });
     }
 
     private int maxExamples() {
@@ -182,7 +204,9 @@ public final class CheckCommand implements Callable<Integer> {
             int examples = limit.isPresent() ? maxExamples() : VerdictText.DEFAULT_EXAMPLES;
             console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
         }
-        TerminalSummary summary = TerminalVerdict.of(verdict).add(Rank.ESSENTIAL, "history", verdict.history());
+        TerminalSummary summary = TerminalVerdict.of(
+                        verdict, Decision.of(verdict), verbosity.level() == Verbosity.VERBOSE)
+                .addInFull("history", verdict.history());
         arguments.ifPresent(
                 words -> NextCommands.add(summary, words, verdict.leading().isPresent()));
         console.verbatim(console.render(summary));

@@ -10,9 +10,6 @@ import java.nio.file.Path;
 
 /** Suggests the commands that follow a verdict, in a form that can be copied into the user's shell. */
 public final class NextCommands {
-    /** Commands with a longer name take two rows each, which a violation needs for its description. */
-    private static final int MAX_SHORT_NAME = 40;
-
     private NextCommands() {}
 
     /** Adds the report of a run, and the commands that examine it. */
@@ -28,8 +25,7 @@ public final class NextCommands {
         summary.addNext(command("report open " + name), "the HTML report");
         if (explainable) {
             summary.addNext(command(NextCommand.EXPLAIN.arguments(name)), NextCommand.EXPLAIN.why());
-        }
-        if (!explainable || name.length() <= MAX_SHORT_NAME) {
+        } else {
             summary.addNext(command(NextCommand.DETAILS.arguments(name)), NextCommand.DETAILS.why());
         }
     }

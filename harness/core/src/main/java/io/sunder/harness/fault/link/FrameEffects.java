@@ -70,30 +70,35 @@ final class FrameEffects {
     static final List<FaultKind> KINDS = List.of(
             kind(
                     FrameEffect.Action.HOLD,
+                    "held back",
                     "holds chosen requests or responses: api, message, nth, count, percent, client-id, transactional-id, partition",
                     "{from: leader(orders-0), to: controller, api: AlterPartition, message: request}"),
             kind(
                     FrameEffect.Action.DROP,
+                    "dropped",
                     "discards a chosen request or response, and what follows on its connection",
                     "{link: 2-to-1, api: Fetch, message: response, nth: 2, count: all, partition: orders-0}"),
             kind(
                     FrameEffect.Action.CLOSE,
+                    "lost with their connections",
                     "closes the connection instead of delivering a chosen request or response",
                     "{link: client-to-1, api: Produce, message: request, count: 7, client-id: me}"),
             kind(
                     FrameEffect.Action.ERROR,
+                    "rejected with {code}",
                     "responds to chosen requests with an error, instead of the broker: api, code, nth, count",
                     "{from: client, to: txn-coordinator(pay), api: EndTxn, code: INVALID_TXN_STATE, count: 3}"));
 
     private FrameEffects() {}
 
-    private static FaultKind kind(FrameEffect.Action action, String description, String example) {
+    private static FaultKind kind(FrameEffect.Action action, String participle, String description, String example) {
         FaultKind kind = FaultKind.of(
-                YamlValue.keyword(action),
-                description,
-                example,
-                FRAMES.and(List.of(action == FrameEffect.Action.ERROR ? CODE : MESSAGE)),
-                (entries, names) -> read(action, entries, names));
+                        YamlValue.keyword(action),
+                        description,
+                        example,
+                        FRAMES.and(List.of(action == FrameEffect.Action.ERROR ? CODE : MESSAGE)),
+                        (entries, names) -> read(action, entries, names))
+                .worded(LinkWording.of(participle));
         return action == FrameEffect.Action.HOLD ? kind.excludedFromRandom("the frames must be specified") : kind;
     }
 
@@ -103,11 +108,12 @@ final class FrameEffects {
         Syntax either = new ConditionalSyntax(
                 "api", Optional.empty(), ofFrames, ofBytes.key().syntax());
         return FaultKind.of(
-                key(ofBytes.name(), either, ofBytes.description()),
-                ofBytes.example(),
-                (value, names) -> value.isMap() && value.map().containsKey("api")
-                        ? read(FrameEffect.Action.DELAY, ofFrames.entries(value), names)
-                        : ofBytes.reader().read(value, names));
+                        key(ofBytes.name(), either, ofBytes.description()),
+                        ofBytes.example(),
+                        (value, names) -> value.isMap() && value.map().containsKey("api")
+                                ? read(FrameEffect.Action.DELAY, ofFrames.entries(value), names)
+                                : ofBytes.reader().read(value, names))
+                .worded(ofBytes.wording());
     }
 
     private static Fault read(FrameEffect.Action action, Entries entries, ClusterNames names) {

@@ -60,7 +60,13 @@ public final class LinkEffects {
 
     private static final List<Type<?>> TYPES = List.of(
             new Type<>(
-                    kind("cut", "resets connections and refuses new ones", "2-to-1", List.of(), none -> new Cut())
+                    kind(
+                                    "cut",
+                                    "cut",
+                                    "resets connections and refuses new ones",
+                                    "2-to-1",
+                                    List.of(),
+                                    none -> new Cut())
                             .withSynonyms("disconnect")
                             .excludedFromRandom("random schedules isolate entire nodes instead"),
                     Cut.class,
@@ -68,6 +74,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                                     "blackhole",
+                                    "dropped",
                                     "discards bytes; connections stay open until the fault ends",
                                     "2-to-1",
                                     List.of(),
@@ -78,6 +85,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                             "stall",
+                            "held back",
                             "holds bytes and delivers them when the fault ends",
                             "2-to-1",
                             List.of(),
@@ -88,6 +96,7 @@ public final class LinkEffects {
                     FrameEffects.delay(
                                     kind(
                                             "delay",
+                                            "delayed by {latency}",
                                             "delays bytes: latency, jitter; with api, only chosen requests or responses",
                                             "{link: 2-to-1, latency: 80ms, jitter: 40ms}",
                                             DELAY,
@@ -99,6 +108,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                                     "packet-loss",
+                                    "losing {percent} % of their packets",
                                     "loses packets, which TCP retransmits after a delay: percent",
                                     "{link: 2-to-1, percent: 5}",
                                     List.of(key("percent", ScalarSyntax.integer(1, 99), "The share of lost packets.")
@@ -111,6 +121,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                                     "throttle",
+                                    "limited to {kilobytes-per-second} KB/s",
                                     "limits the bandwidth: kilobytes-per-second",
                                     "{link: 2-to-1, kilobytes-per-second: 20}",
                                     List.of(key(
@@ -126,6 +137,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                             "slice",
+                            "split into small packets",
                             "splits traffic into small pieces: average-bytes, variation-bytes, pause",
                             "{link: 2-to-1, average-bytes: 64, variation-bytes: 8, pause: 2ms}",
                             List.of(
@@ -144,6 +156,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                                     "slow-close",
+                                    "slow to close",
                                     "delays the closing of connections: delay",
                                     "{link: 2-to-1, delay: 3s}",
                                     List.of(key("delay", ScalarSyntax.DURATION, "The delay of each close.")
@@ -156,6 +169,7 @@ public final class LinkEffects {
             new Type<>(
                     kind(
                                     "limit",
+                                    "cut after {bytes} bytes",
                                     "closes a connection after a number of bytes: bytes",
                                     "{link: 2-to-1, bytes: 10000000000}",
                                     List.of(key("bytes", ScalarSyntax.integer(0, Long.MAX_VALUE), "The bytes to pass.")
@@ -167,6 +181,7 @@ public final class LinkEffects {
                     limit -> YamlMapping.of("bytes", limit.bytes())),
             new Type<>(
                     kind(
+                                    "reset",
                                     "reset",
                                     "resets connections some time after bytes arrive: after",
                                     "{link: 2-to-1, after: 1s}",
@@ -187,19 +202,21 @@ public final class LinkEffects {
     /** Returns a kind of fault that applies an effect to the byte stream of links. */
     private static FaultKind kind(
             String name,
+            String participle,
             String description,
             String example,
             List<KeySyntax> settings,
             Function<Entries, LinkEffect> reader) {
         return FaultKind.of(
-                name,
-                description,
-                example,
-                LinkFault.LINKS.and(List.of(DIRECTION)).and(settings),
-                (entries, names) -> new LinkFault(
-                        reader.apply(entries),
-                        entries.constant("direction", Direction.class),
-                        LinkFault.links(entries, names)));
+                        name,
+                        description,
+                        example,
+                        LinkFault.LINKS.and(List.of(DIRECTION)).and(settings),
+                        (entries, names) -> new LinkFault(
+                                reader.apply(entries),
+                                entries.constant("direction", Direction.class),
+                                LinkFault.links(entries, names)))
+                .worded(LinkWording.of(participle));
     }
 
     /** Returns the kind of fault that has this effect. */

@@ -9,6 +9,7 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.FaultContext;
 import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.LinkGroup;
+import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.PartitionTraffic;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
@@ -20,8 +21,10 @@ import io.sunder.harness.link.LinkEffect;
 import io.sunder.harness.link.LinkId;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.TargetText;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.histories.history.event.FaultEvent.Wording;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -148,6 +151,26 @@ final class LinkInjection implements Injection {
 
     private String name(LinkId link) {
         return link.from() + ">" + services.getOrDefault(link.to(), link.to());
+    }
+
+    @Override
+    public Wording wording(Fault fault) {
+        LinkWording words = new LinkWording(
+                links,
+                ends -> TargetText.list(ends.stream().map(this::nameOfEnd).toList()));
+        if (!(fault instanceof LinkFault onLinks)) {
+            return words.partition();
+        }
+        Map<String, Object> settings = new HashMap<>(LinkEffects.settings(effect, onLinks.direction()));
+        settings.put("traffic", words.traffic(effect, onLinks.direction()));
+        return fault.kind().wording().filled(List.of(), settings);
+    }
+
+    private String nameOfEnd(String end) {
+        if (services.containsKey(end) || !Character.isDigit(end.charAt(0))) {
+            return services.getOrDefault(end, end.equals(NameSyntax.CLIENTS) ? "clients" : end);
+        }
+        return (controllers.contains(end) ? "controller-" : "broker-") + end;
     }
 
     @Override

@@ -428,6 +428,7 @@ final class ScheduledFault {
                 targets,
                 spec.optional(),
                 effects,
+                Optional.ofNullable(prepared).map(ready -> ready.injection().wording(ready.fault())),
                 cause,
                 Optional.empty(),
                 Optional.empty(),

@@ -82,6 +82,7 @@ public record CommandFault(String command, String heal, String witness, Optional
                                     .required())
                             .and(KEYS),
                     (entries, names) -> read(entries.text("command"), entries, names))
+            .worded("a command of the scenario runs", "the fault of the command ends")
             .withSynonyms("command", "exec", "shell", "script")
             .excludedFromRandom("the commands must be specified");
 

@@ -21,6 +21,7 @@ public record KillFault(Selector nodes) implements Fault {
                     "kills nodes or instances (SIGKILL), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new KillFault(names.nodesOrInstances(value)))
+            .worded("{targets} {is|are} killed", "{targets} {restarts|restart}")
             .terminatingNodes()
             .withSynonyms("restart", "crash", "sigkill");
 

@@ -22,6 +22,7 @@ public record PauseFault(Selector nodes) implements Fault {
                     "freezes nodes or instances (SIGSTOP), then lets them continue (SIGCONT)",
                     "[2, controller]",
                     (value, names) -> new PauseFault(names.nodesOrInstances(value)))
+            .worded("{targets} {is|are} paused", "{targets} {continues|continue}")
             .withSynonyms("freeze", "suspend", "hang", "sigstop");
 
     @Override

@@ -55,6 +55,7 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
                     "{nodes: [3, leader(orders-0)], each-within: 30s}",
                     MappingSyntax.withShorthand(NODES.required(), REJOIN_TIMEOUT),
                     RollingFault::restart)
+            .worded("a rolling restart of {targets} begins", "the rolling restart ends")
             .withSynonyms("restart")
             .excludedFromRandom("its duration depends on the nodes, and random faults are short");
 
@@ -70,6 +71,7 @@ public record RollingFault(Selector nodes, Duration eachWithin, Optional<Upgrade
                             key("finalize", ScalarSyntax.BOOLEAN, "Whether to raise the metadata version afterwards."),
                             REJOIN_TIMEOUT),
                     RollingFault::upgrade)
+            .worded("an upgrade of {targets} to {to} begins", "the upgrade ends")
             .excludedFromRandom("the version must be specified, and an upgrade cannot be undone");
 
     /**

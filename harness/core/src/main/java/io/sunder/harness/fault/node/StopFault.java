@@ -27,6 +27,7 @@ public record StopFault(Selector nodes) implements Fault {
                     "stops nodes or instances with a controlled shutdown (SIGTERM), then restarts them",
                     "leader(orders-0)",
                     (value, names) -> new StopFault(names.nodesOrInstances(value)))
+            .worded("{targets} {is|are} shut down", "{targets} {restarts|restart}")
             .terminatingNodes()
             .withSynonyms("restart", "shutdown", "terminate", "sigterm");
 

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 
 /**
  * Writes progress to a terminal or a log. On a terminal, a status area below the regular output is redrawn in place.
- * Otherwise a status line is printed every few seconds. On a terminal, long lines wrap at words. Thread-safe.
+ * A log gets a status line whenever it has been silent for a while. On a terminal, long lines wrap at words. Thread-safe.
  */
 public final class Console implements AutoCloseable {
-    private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
     private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+    private static final Duration VERBOSE_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final int LOG_SUMMARY_WIDTH = 80;
     private static final int MAX_SUMMARY_WIDTH = 120;
@@ -75,18 +75,16 @@ public final class Console implements AutoCloseable {
     private final boolean colours;
     private final int columns;
     private final LongSupplier nanos;
-    private LiveStatus before = LiveStatus.none();
     private final Deque<LiveStatus> recent = new ArrayDeque<>(List.of(LiveStatus.none()));
     private final int rows;
     private int statusLines;
-    private Duration lastPlain = Duration.ofMinutes(-1);
-    private long lastProgressNanos;
-    private boolean progressPrinted;
     private long lastOutputNanos;
+    private long lastProgressNanos;
     private Optional<Phase> phase = Optional.empty();
     private boolean showsLiveStatus = true;
     private Verbosity verbosity = Verbosity.NORMAL;
     private Optional<Consumer<String>> progressReceiver = Optional.empty();
+    private Optional<Consumer<String>> detailReceiver = Optional.empty();
     private Optional<Consumer<String>> noteReceiver = Optional.empty();
     private Optional<ScheduledExecutorService> ticker = Optional.empty();
 
@@ -104,6 +102,7 @@ public final class Console implements AutoCloseable {
         this.colours = colours;
         this.columns = columns;
         this.lastOutputNanos = nanos.getAsLong();
+        this.lastProgressNanos = lastOutputNanos - VERBOSE_INTERVAL.toNanos();
     }
 
     /** Returns a console that prints nothing. */
@@ -141,6 +140,12 @@ public final class Console implements AutoCloseable {
         return this;
     }
 
+    /** Passes each {@link #detail} to a receiver instead of printing it, and returns this console. */
+    public synchronized Console withDetailsTo(Consumer<String> receiver) {
+        detailReceiver = Optional.of(receiver);
+        return this;
+    }
+
     /** Starts a thread that reports the duration of long phases until {@link #close}, and returns this console. */
     public synchronized Console ticking() {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -167,7 +172,9 @@ public final class Console implements AutoCloseable {
 
     /** Prints a permanent line if the console is verbose. */
     public synchronized void detail(String line) {
-        if (isVerbose()) {
+        if (detailReceiver.isPresent()) {
+            detailReceiver.get().accept(line);
+        } else if (isVerbose()) {
             result(line);
         }
     }
@@ -200,8 +207,12 @@ public final class Console implements AutoCloseable {
 
     /** Lays out a summary for this console. */
     public String render(TerminalSummary summary) {
-        return String.join(
-                "\n", summary.lines(terminal ? Math.min(columns, MAX_SUMMARY_WIDTH) : LOG_SUMMARY_WIDTH, colours));
+        return String.join("\n", summary.lines(width(), colours));
+    }
+
+    /** Returns the number of columns for which text is laid out. */
+    public int width() {
+        return terminal ? Math.min(columns, MAX_SUMMARY_WIDTH) : LOG_SUMMARY_WIDTH;
     }
 
     /** Prints a command for the CI system. It is written as bytes, because text is escaped to prevent such commands. */
@@ -226,9 +237,16 @@ public final class Console implements AutoCloseable {
         result(highlighted(at, "note    " + message));
     }
 
-    /** Prints a highlighted line with a timestamp, such as for a fault that is injected or healed. */
-    public void event(Duration at, String line) {
-        print(highlighted(at, line));
+    /**
+     * Prints a highlighted line with a timestamp as it happens, such as for a fault. It is a {@link #detail}, unless
+     * nothing else shows the user what is going on.
+     */
+    public synchronized void event(Duration at, String line) {
+        if (showsLiveStatus || detailReceiver.isPresent()) {
+            detail(highlighted(at, line));
+        } else {
+            print(highlighted(at, line));
+        }
     }
 
     private String highlighted(Duration at, String line) {
@@ -236,17 +254,16 @@ public final class Console implements AutoCloseable {
         return Colour.YELLOW.paint(Printable.line(text), colours);
     }
 
-    /** Starts a phase, and shows it. On a terminal the next line replaces it; a log gets one every few seconds. */
+    /** Starts a phase, and shows it. On a terminal the next line replaces it; a log gets one now and then. */
     public synchronized void progress(String line) {
         if (progressReceiver.isPresent()) {
             progressReceiver.get().accept(line);
             return;
         }
         progressIfSlow(line);
-        long now = nanos.getAsLong();
         if (terminal) {
             draw(List.of(Colour.PLAIN.of(line)));
-        } else if (!progressPrinted || now - lastProgressNanos >= PLAIN_INTERVAL.toNanos()) {
+        } else if (isProgressDue()) {
             logProgress(line);
         }
     }
@@ -273,14 +290,21 @@ public final class Console implements AutoCloseable {
             String line = current.description + (seconds == 0 ? "" : " (" + seconds + " s)");
             if (terminal) {
                 draw(List.of(Colour.PLAIN.of(line)));
-            } else if (now - lastOutputNanos >= MAX_SILENCE.toNanos()) {
+            } else if (isSilent()) {
                 logProgress(line);
             }
         });
     }
 
+    private boolean isSilent() {
+        return nanos.getAsLong() - lastOutputNanos >= MAX_SILENCE.toNanos();
+    }
+
+    private boolean isProgressDue() {
+        return isSilent() || (isVerbose() && nanos.getAsLong() - lastProgressNanos >= VERBOSE_INTERVAL.toNanos());
+    }
+
     private void logProgress(String line) {
-        progressPrinted = true;
         lastProgressNanos = nanos.getAsLong();
         print("          " + line);
     }
@@ -298,10 +322,8 @@ public final class Console implements AutoCloseable {
             phase = Optional.empty();
             screen(lines);
         }
-        if (showsLiveStatus && !terminal && status.elapsed().minus(lastPlain).compareTo(PLAIN_INTERVAL) >= 0) {
-            lastPlain = status.elapsed();
-            print(status.line(before));
-            before = status;
+        if (showsLiveStatus && !terminal && isProgressDue()) {
+            logProgress(status.line());
         }
         return lines.stream().map(ScreenLine::text).toList();
     }

@@ -2,7 +2,7 @@ package io.sunder.harness.io.console;
 
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.Console.ScreenLine;
-import io.sunder.histories.history.LinkNames;
+import io.sunder.histories.history.TargetText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,8 +28,6 @@ public record LiveStatus(
         Tally polls,
         List<PartitionStatus> partitions,
         List<ActiveFault> faults) {
-    private static final int MAX_PARTITIONS_PER_LINE = 4;
-
     /** The numbers of completed operations of one kind, by outcome. */
     public record Tally(long ok, long fail, long info) {}
 
@@ -58,47 +56,23 @@ public record LiveStatus(
                 Duration.ZERO, Duration.ZERO, new Tally(0, 0, 0), new Tally(0, 0, 0), List.of(), List.of());
     }
 
-    /** Describes a few partitions, or counts many. */
-    private String describePartitions() {
-        if (partitions.size() > MAX_PARTITIONS_PER_LINE) {
-            return String.format(
-                    Locale.ROOT,
-                    "%,d partitions, %,d without a leader, %,d under-replicated",
-                    partitions.size(),
-                    partitions.stream().filter(one -> one.leader.isEmpty()).count(),
-                    partitions.stream()
-                            .filter(one -> one.isr.size() < one.replicas)
-                            .count());
-        }
-        return partitions.stream()
-                .map(one -> one.name + (one.leader.isPresent() ? " L" + one.leader.getAsInt() : " no leader") + " isr "
-                        + one.inSync())
-                .collect(Collectors.joining(", "));
-    }
-
-    /** Formats the status as one line, with rates since the previous status. */
-    String line(LiveStatus before) {
-        String line = Console.clock(elapsed) + "/" + Console.clock(limit) + "  acked "
-                + tally(LiveStatus::sends, before) + "  polls " + tally(LiveStatus::polls, before) + "  "
-                + describePartitions();
-        return faults.isEmpty()
-                ? line
-                : faults.stream()
-                        .map(fault -> fault.id + " (" + fault.kind + ")")
-                        .collect(Collectors.joining(", ", line + "  ! ", ""));
+    /** Formats the status as one line, which shows that the run is alive. */
+    String line() {
+        String active = faults.stream().map(ActiveFault::kind).distinct().collect(Collectors.joining(", "));
+        return String.format(Locale.ROOT, "running for %d s: %,d sends acknowledged", elapsed.toSeconds(), sends.ok)
+                + (active.isEmpty() ? "" : "; active: " + active);
     }
 
     /** Formats the time, rates, faults and partitions. Unhealthy partitions come first, in case of truncation. */
     List<ScreenLine> screen(LiveStatus before) {
         List<ScreenLine> lines = new ArrayList<>();
         Duration left = elapsed.compareTo(limit) < 0 ? limit.minus(elapsed) : Duration.ZERO;
-        lines.add(Colour.BOLD.of(Console.bar(elapsed.toMillis(), limit.toMillis()) + " " + Console.clock(elapsed) + ", "
-                + Console.clock(left) + " left"));
+        lines.add(Colour.BOLD.of(Console.bar(elapsed.toMillis(), limit.toMillis()) + " " + elapsed.toSeconds()
+                + " s, at most " + left.toSeconds() + " s left"));
         lines.add(Colour.PLAIN.of("sends     " + tally(LiveStatus::sends, before)));
         lines.add(Colour.PLAIN.of("polls     " + tally(LiveStatus::polls, before)));
         for (ActiveFault fault : faults) {
-            lines.add(Colour.YELLOW.of("fault     " + fault.id + ": " + fault.kind + " "
-                    + LinkNames.printed(String.join(" ", fault.targets)) + ", for "
+            lines.add(Colour.YELLOW.of("fault     " + fault.kind + " on " + TargetText.list(fault.targets) + ", for "
                     + elapsed.minus(fault.start).toSeconds() + " s" + (fault.witnessed ? "" : ", no effect seen yet")));
         }
         partitions.stream()

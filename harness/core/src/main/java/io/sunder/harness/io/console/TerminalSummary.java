@@ -7,12 +7,12 @@ import io.sunder.histories.verdict.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * The last output of a command: a result, labelled statements about it, and the next commands. It takes at most
- * {@value #MAX_ROWS} rows. If the statements need more, those of a lower rank are shortened or omitted.
+ * {@value #MAX_ROWS} rows. If the statements need more, those of a lower rank are shortened or omitted. Statements that
+ * are added in full are exempt.
  */
 public final class TerminalSummary {
     public static final int MAX_ROWS = 23;
@@ -42,7 +42,6 @@ public final class TerminalSummary {
     private final Colour colour;
     private final String result;
     private final String description;
-    private Optional<TerminalSummary> sequel = Optional.empty();
     private final List<Statement> statements = new ArrayList<>();
     private final List<Literal> literals = new ArrayList<>();
 
@@ -58,12 +57,6 @@ public final class TerminalSummary {
         return new TerminalSummary(Colour.PLAIN, "", "");
     }
 
-    /** Leaves enough rows free for a {@link #sequel} like this one. */
-    public TerminalSummary leaveRoomFor(TerminalSummary expected) {
-        sequel = Optional.of(expected);
-        return this;
-    }
-
     /** Appends a statement. A label has at most nine characters. */
     public TerminalSummary add(Rank rank, String label, String text) {
         statements.add(
@@ -77,10 +70,10 @@ public final class TerminalSummary {
         return this;
     }
 
-    /** Appends an indented row of a table, which is always shown. All rows have labels of one length. */
+    /** Appends an indented row of a table, which is never shortened. Its text is aligned after its label. */
     public TerminalSummary addRow(Colour rowColour, String label, String text) {
-        statements.add(
-                new Statement(Rank.ESSENTIAL, "  " + label, Printable.line(text), rowColour, label.length() + 4, 2));
+        statements.add(new Statement(
+                Rank.ESSENTIAL, "  " + label, Printable.line(text), rowColour, label.length() + 4, ALL_ROWS));
         return this;
     }
 
@@ -110,9 +103,7 @@ public final class TerminalSummary {
     public List<String> lines(int width, boolean colours) {
         List<String> lines = new ArrayList<>(heading(width, colours));
         List<String> end = literalLines(width);
-        int free = MAX_ROWS
-                - rows(heading(width, false), width)
-                - sequel.map(rest -> rows(rest.lines(width, false), width)).orElse(0);
+        int free = MAX_ROWS - rows(heading(width, false), width);
         int[] granted = grantRows(free - rows(end, width), width);
         String previousLabel = "";
         for (int i = 0; i < statements.size(); i++) {
@@ -169,7 +160,9 @@ public final class TerminalSummary {
     /** Wraps a statement. A word that exceeds a row is cut, because the terminal would give it further rows. */
     private static List<String> wrap(String label, Statement statement, int width) {
         return WordWrap.lines(rightPad(label, statement.column) + statement.text, width, statement.column).stream()
-                .map(line -> line.length() > width ? line.substring(0, width - ELLIPSIS.length()) + ELLIPSIS : line)
+                .map(line -> line.length() > width && statement.maxRows != ALL_ROWS
+                        ? line.substring(0, width - ELLIPSIS.length()) + ELLIPSIS
+                        : line)
                 .toList();
     }
 

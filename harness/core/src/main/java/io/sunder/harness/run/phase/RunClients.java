@@ -64,7 +64,7 @@ public final class RunClients implements AutoCloseable {
                             ? SecretSettings.maskedText(message)
                             : "more client program errors occurred; see sunder.log";
                     journal.ifPresent(open -> {
-                        console.event(open.elapsed(), "client  " + note);
+                        console.note("client: " + note);
                         open.note(NoteKind.CLIENT, List.of(note));
                     });
                 }
@@ -119,7 +119,7 @@ public final class RunClients implements AutoCloseable {
     /** Throws {@link ScenarioException} if the client program does not start or fails the handshake. */
     public static void checkHandshake(RunContext run) {
         ClientChoice.program(run.scenario()).ifPresent(client -> {
-            run.console().print("client    " + SecretSettings.maskedText(client));
+            run.console().detail("client    " + SecretSettings.maskedText(client));
             try (OrphanGuard guard = OrphanGuard.start();
                     ProgramClients probe = programs(
                             run,

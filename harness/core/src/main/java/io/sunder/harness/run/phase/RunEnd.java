@@ -36,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -232,7 +233,8 @@ final class RunEnd {
         console.progress("reading all partitions again");
         FinalReader.Extent read = read(deleted);
         String progress = describe(read.partitions());
-        console.print("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
+        Consumer<String> output = read.complete() && deleted.isEmpty() ? console::detail : console::print;
+        output.accept("final     read " + (read.complete() ? "complete" : "INCOMPLETE")
                 + (deleted.isEmpty() ? "" : " except for deleted partitions") + ": " + progress
                 + (read.complete()
                         ? ""

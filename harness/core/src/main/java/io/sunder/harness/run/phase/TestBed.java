@@ -162,7 +162,7 @@ public final class TestBed implements AutoCloseable {
                 ? "none between nodes"
                 : "all " + connections + " connections between nodes verified to use them";
         int links = mesh.links().size();
-        run.console().print("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
+        run.console().detail("cluster   " + nodes + ", " + state + "; " + links + " links, " + coverage);
     }
 
     /** Returns the metadata log, unless its format is unknown or a single combined node keeps it to itself. */

@@ -78,7 +78,7 @@ public final class ContainerRuntime implements ClusterRuntime {
         DockerDaemon daemon = DockerDaemon.connect();
         daemon.requireConsentToPublish(System.getenv());
         Images images = ImageFinder.pulling(daemon, console::progress).find(needed, console::note);
-        console.print("runtime   docker: " + daemon.version() + ", " + images.describe());
+        console.detail("runtime   docker: " + daemon.version() + ", " + images.describe());
         if (daemon.publishesOnAllAddresses()) {
             console.note("the ports of the brokers and the link engines are open on all addresses of " + daemon.host());
         }

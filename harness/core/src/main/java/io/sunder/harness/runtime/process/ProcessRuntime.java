@@ -56,7 +56,7 @@ public final class ProcessRuntime implements ClusterRuntime {
 
     @Override
     public LinkedCluster create(ClusterRequest request) {
-        request.console().print("runtime   process: the nodes are local processes");
+        request.console().detail("runtime   process: the nodes are local processes");
         return LinkedCluster.withLocalLinks(
                 request,
                 mesh -> ProcessCluster.create(request.spec(), request.directory(), request.console()::progress));

@@ -30,8 +30,18 @@ class ConsoleTest {
     }
 
     @Test
-    void aLogGetsProgressEveryFewSeconds() {
+    void aLogGetsProgressOnlyAfterASilence() {
         Console console = console(false);
+        console.progress("downloading 1 of 40");
+        now.addAndGet(Duration.ofSeconds(10).toNanos());
+        console.progress("downloading 9 of 40");
+        console.progress("downloading 10 of 40");
+        assertEquals("          downloading 9 of 40\n", printed());
+    }
+
+    @Test
+    void aVerboseLogGetsProgressEveryFewSeconds() {
+        Console console = console(false).withVerbosity(Verbosity.VERBOSE);
         console.progress("downloading 1 of 40");
         console.progress("downloading 2 of 40");
         now.addAndGet(Duration.ofSeconds(5).toNanos());
@@ -99,7 +109,7 @@ class ConsoleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"QUIET, note result", "NORMAL, progress line note result", "VERBOSE, progress line detail note result"})
+    @CsvSource({"QUIET, note result", "NORMAL, line note result", "VERBOSE, progress line detail note result"})
     void theVerbositySelectsWhatIsPrinted(Verbosity verbosity, String expected) {
         Console console = console(false).withVerbosity(verbosity);
         console.progress("progress");

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 
 class LiveStatusTest {
     @Test
-    void showsRatesSinceTheLineBefore() {
+    void aLogGetsOneLine() {
         assertEquals(
-                "0:12/0:48  acked 6,000 (500/s) failed 1 unknown 2  polls 9 (0/s)  orders-0 L2 isr 2,3, orders-1 no leader isr 1  ! f1 (kill)",
-                status(12, 6_000).line(status(10, 5_000)));
+                "running for 12 s: 6,000 sends acknowledged; active: kill",
+                status(12, 6_000).line());
     }
 
     @Test
     void theScreenHasALineForEachFaultAndPartitionTroubleFirst() {
         assertEquals(
                 List.of(
-                        "[######------------------] 0:12, 0:36 left",
+                        "[######------------------] 12 s, at most 36 s left",
                         "sends     6,000 (500/s) failed 1 unknown 2",
                         "polls     9 (0/s)",
-                        "fault     f1: kill broker-1, for 3 s",
+                        "fault     kill on broker 1, for 3 s",
                         "orders-1  no leader, epoch 4, ISR 1 (1 of 3)",
                         "orders-0  leader 2, epoch 1, ISR 2,3 (2 of 3)"),
                 status(12, 6_000).screen(status(10, 5_000)).stream()

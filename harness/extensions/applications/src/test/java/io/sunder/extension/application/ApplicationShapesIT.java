@@ -44,6 +44,7 @@ class ApplicationShapesIT {
                 ExampleApplicationsIT.python(),
                 "run",
                 "--trust",
+                "--verbose",
                 SHAPES.resolve(scenario).toString())) {
             Ended ended = sunder.await(Duration.ofMinutes(6));
 

@@ -119,8 +119,8 @@ class ContainerWorkerIT {
     }
 
     private SunderProcess startLongRun() throws IOException {
-        SunderProcess sunder =
-                start("run", "small.yaml", "--runtime=simulation", "--target=target-broker", "--time-limit=60m");
+        SunderProcess sunder = start(
+                "run", "small.yaml", "--runtime=simulation", "--target=target-broker", "--time-limit=60m", "--verbose");
         await().atMost(LIMIT)
                 .until(() ->
                         sunder.output().contains("witness") || !sunder.handle().isAlive());

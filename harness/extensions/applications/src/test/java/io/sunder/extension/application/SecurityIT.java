@@ -41,7 +41,7 @@ class SecurityIT {
                 time-limit: 60s
                 after-last-heal: 5s
                 faults: [{when: {acked: 50}, kill: leader(orders-0), restart-after: 1s}]
-                """.formatted(security), "run", "s.yaml");
+                """.formatted(security), "run", "s.yaml", "--verbose");
 
         assertThat(output).containsPattern("durability +held").containsPattern("replication +" + replication);
     }

@@ -226,6 +226,7 @@ final class SimulatedRun {
     private static void show(WorkerMessage message, Console console) {
         switch (message.kind()) {
             case PROGRESS -> console.progress(message.text());
+            case DETAIL -> console.detail(message.text());
             case NOTE -> console.note(message.text());
             default -> console.print(message.text());
         }
@@ -238,7 +239,7 @@ final class SimulatedRun {
                 () -> SimulationRecord.of(run.scenario().seed(), totals, directory.history(), builds)
                         .write(directory.path()));
         run.console()
-                .print(String.format(
+                .detail(String.format(
                         Locale.ROOT,
                         "simulated %.1f s in %,d steps, network latency %.1f ms, trace hash %s",
                         totals.virtualMillis() / 1e3,

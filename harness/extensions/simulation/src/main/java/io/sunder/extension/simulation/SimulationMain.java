@@ -44,6 +44,7 @@ public final class SimulationMain {
         Console console = new Console(out, false, false, Integer.MAX_VALUE)
                 .withoutLiveStatus()
                 .withProgressTo(progress)
+                .withDetailsTo(text -> messages.accept(new WorkerMessage(WorkerMessage.Kind.DETAIL, text)))
                 .withNotesTo(text -> messages.accept(new WorkerMessage(WorkerMessage.Kind.NOTE, text)));
         Clock clock = Clock.system();
         RunContext run = new RunContext(
@@ -71,7 +72,7 @@ public final class SimulationMain {
         public boolean isOver(Duration elapsed) {
             if (elapsed.toSeconds() > reportedSeconds) {
                 reportedSeconds = elapsed.toSeconds();
-                progress.accept("simulated " + Console.clock(elapsed) + " of " + Console.clock(limit));
+                progress.accept("simulated " + reportedSeconds + " s of at most " + limit.toSeconds() + " s");
             }
             return super.isOver(elapsed);
         }

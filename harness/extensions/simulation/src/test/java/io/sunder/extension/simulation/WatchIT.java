@@ -39,7 +39,8 @@ class WatchIT {
     void runsEachSaveInTheSameWorkerUntilCtrlC() throws IOException, InterruptedException {
         assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
         Path file = Files.writeString(folder.resolve("s.yaml"), SCENARIO);
-        try (SunderProcess sunder = SunderProcess.start(folder, "run", "s.yaml", "--runtime=simulation", "--watch")) {
+        try (SunderProcess sunder =
+                SunderProcess.start(folder, "run", "s.yaml", "--runtime=simulation", "--watch", "--verbose")) {
             awaitLines(sunder, "scenario  watched", 1);
             Files.writeString(file, SCENARIO + "no-such-key: 1\n"); // during the first run
             awaitLines(sunder, "watching ", 2);

@@ -2,6 +2,7 @@ package io.sunder.harness.io.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.TerminalVerdict;
@@ -37,12 +38,14 @@ class TerminalSummaryTest {
     }
 
     @Test
-    void aSummaryAndItsSequelShareTheRows() {
-        TerminalSummary sequel = TerminalSummary.sequel().addPath("report", "report.html");
-        TerminalSummary summary = summary().addAll(Rank.ESSENTIAL, "cause", Collections.nCopies(9, LONG), 9);
+    void aRowOfATableIsNeverShortened() {
+        TerminalSummary summary = summary().addRow(Colour.RED, "durability", LONG + " " + LONG + " end");
 
-        assertThat(sequel.lines(80, false)).containsExactly("report    report.html");
-        assertThat(summary.leaveRoomFor(sequel).lines(80, false)).hasSize(TerminalSummary.MAX_ROWS - 1);
+        assertThat(summary.lines(80, false))
+                .hasSizeGreaterThan(TerminalSummary.MAX_ROWS)
+                .last()
+                .asString()
+                .endsWith("wrong end");
     }
 
     @ParameterizedTest
@@ -119,7 +122,7 @@ class TerminalSummaryTest {
                                         : verdict.outcome().name() + "  ");
                 verdict.violations()
                         .forEach(found -> assertThat(String.join("\n", lines))
-                                .contains(found.kind().json()));
+                                .containsPattern(found.kind().guarantee().json() + " +VIOLATED"));
             }
         }
     }
@@ -130,20 +133,22 @@ class TerminalSummaryTest {
                 .lines(200, false);
 
         assertThat(lines.get(0)).endsWith("  1 of 3 acknowledged records was lost");
-        assertThat(lines.get(2)).endsWith(" Your settings allow this: acks=1");
+        assertThat(lines).contains("          Your settings allow this: acks=1");
     }
 
     @Test
-    void anAllowedLossComesFirstInAmberAndIsFollowedByItsCauseAndAllGuarantees() {
-        TerminalSummary summary =
-                TerminalVerdict.of(Histories.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl"), Requirements.CONTRACT));
+    void anAllowedLossComesFirstInAmberAndOnlyVerboseOutputListsAllGuarantees() {
+        Verdict verdict = Histories.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl"), Requirements.CONTRACT);
+        TerminalSummary summary = TerminalVerdict.of(verdict);
         List<String> lines = summary.lines(200, false);
 
         assertThat(summary.lines(200, true).get(0)).startsWith(Colour.YELLOW.paint("ALLOWED", true));
         assertThat(lines.get(0))
                 .matches("ALLOWED  the contract allows a loss \\(acks=1\\): 1 of \\d+ acknowledged records was lost");
-        assertThat(lines.get(1)).startsWith("cause     ");
-        assertThat(lines)
+        assertThat(lines.get(1)).matches("  durability +allowed .*");
+        assertThat(lines).anyMatch(line -> line.startsWith("cause     ")).noneMatch(line -> line.contains("atomicity"));
+        assertThat(lines).anyMatch(line -> line.matches("  replication +not checked .*"));
+        assertThat(TerminalVerdict.of(verdict, Decision.of(verdict), true).lines(200, false))
                 .filteredOn(line -> line.matches("  \\S.*"))
                 .map(line -> line.strip().split(" ", 2)[0])
                 .containsExactlyElementsOf(

@@ -65,6 +65,7 @@ public record CrashFault(Selector instance, String point, Optional<Occurrence> o
                                     ScalarSyntax.TEXT,
                                     "Its position among equal effects in a row, such as '2 since OffsetCommit'.")),
                     CrashFault::read)
+            .worded("a crash of {targets} is set up at the point {point}", "{targets} {runs|run} again")
             .inFamily(KillFault.KIND.family())
             .terminatingNodes()
             .excludedFromRandom("'sunder crash-points' tries the points in turn");

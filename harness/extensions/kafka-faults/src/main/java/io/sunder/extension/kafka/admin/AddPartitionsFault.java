@@ -42,6 +42,7 @@ public record AddPartitionsFault(String topic, int count, boolean relative) impl
                                     key("by", ScalarSyntax.integer(1, 1_000), "The number of partitions to add."))
                             .exactlyOne("to", "by"),
                     AddPartitionsFault::read)
+            .worded("partitions are added to {topic}")
             .excludedFromRandom("it cannot be undone");
 
     private static Fault read(Entries entries, ClusterNames names) {

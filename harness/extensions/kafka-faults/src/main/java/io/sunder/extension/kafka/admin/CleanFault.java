@@ -52,6 +52,7 @@ public record CleanFault(String topic, Duration segment, Optional<Duration> dele
                                     ScalarSyntax.DURATION,
                                     "The time for which tombstones and markers stay.")),
                     CleanFault::read)
+            .worded("compaction and retention are sped up on {topic}", "the cleanup settings of {topic} are restored")
             .inFamily(ConfigFault.KIND.family())
             .withSynonyms("compact", "compaction", "retention")
             .excludedFromRandom("the topic and the brokers must be configured for it");

@@ -58,6 +58,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
                                             .required())
                             .exactlyOne("topic", "brokers"),
                     ConfigFault::read)
+            .worded("{targets} {gets|get} {set}", "the settings of {targets} are restored")
             .excludedFromRandom("the settings must be specified");
 
     /** Broker settings that topics inherit and that determine the contract. The contract is read from the topics. */

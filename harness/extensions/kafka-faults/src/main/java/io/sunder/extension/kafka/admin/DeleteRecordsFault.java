@@ -51,6 +51,7 @@ public record DeleteRecordsFault(String target, boolean wholeTopic, int keep) im
                                             .orElse(0))
                             .exactlyOne("topic", "partition"),
                     DeleteRecordsFault::read)
+            .worded("all but {keep} records of {targets} are deleted")
             .excludedFromRandom("it cannot be undone");
 
     private static Fault read(Entries entries, ClusterNames names) {

@@ -31,6 +31,7 @@ public record RaiseMetadataVersionFault() implements Fault {
                             "raises metadata.version to the latest that the nodes support"),
                     LATEST,
                     (value, names) -> new RaiseMetadataVersionFault())
+            .worded("metadata.version is raised")
             .excludedFromRandom("it cannot be undone");
 
     @Override

@@ -37,19 +37,21 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public record ReassignFault(String partition, Goal goal) implements Fault {
     public static final FaultKind KIND = FaultKind.of(
-            "reassign",
-            "moves a partition to other brokers, then back: partition, to",
-            "{partition: orders-0, to: rotate}",
-            MappingSyntax.of(
-                    key("partition", NameSyntax.PARTITION, "The partition.").required(),
-                    key(
-                                    "to",
-                                    ChoiceSyntax.listOr(
-                                            new ListSyntax(NameSyntax.BROKER_ID, 1),
-                                            ScalarSyntax.constants(Move.class, "is not a list of brokers")),
-                                    "The new replicas, preferred leader first, or how to choose them.")
-                            .required()),
-            ReassignFault::read);
+                    "reassign",
+                    "moves a partition to other brokers, then back: partition, to",
+                    "{partition: orders-0, to: rotate}",
+                    MappingSyntax.of(
+                            key("partition", NameSyntax.PARTITION, "The partition.")
+                                    .required(),
+                            key(
+                                            "to",
+                                            ChoiceSyntax.listOr(
+                                                    new ListSyntax(NameSyntax.BROKER_ID, 1),
+                                                    ScalarSyntax.constants(Move.class, "is not a list of brokers")),
+                                            "The new replicas, preferred leader first, or how to choose them.")
+                                    .required()),
+                    ReassignFault::read)
+            .worded("{targets} is reassigned", "{targets} is assigned to its former replicas");
 
     /** The target replicas. */
     public sealed interface Goal {}

@@ -31,6 +31,7 @@ public record RecreateTopicFault(String topic) implements Fault {
                             "deletes a topic, then creates it again and replaces the clients"),
                     "orders",
                     (value, names) -> new RecreateTopicFault(names.topic(value)))
+            .worded("the topic {targets} is deleted", "the topic {targets} exists again")
             .withSynonyms("delete-topic")
             .excludedFromRandom("it cannot be undone");
 

@@ -26,6 +26,7 @@ public record RemoveVoterFault(Selector nodes) implements Fault {
                     "removes controllers from the voters of the quorum, then adds them again",
                     "standby-controller",
                     (value, names) -> new RemoveVoterFault(names.voters(value)))
+            .worded("{targets} {is|are} removed from the voters", "{targets} {is|are} added to the voters")
             .withSynonyms("add-voter", "remove-controller", "add-controller")
             .excludedFromRandom("it needs several controllers");
 

@@ -56,6 +56,7 @@ public record ShuffleLeadersFault(String topic, Duration every, List<String> exc
                                     new ListSyntax(NameSyntax.PARTITION, 0),
                                     "The partitions of the topic that have no elections.")),
                     ShuffleLeadersFault::read)
+            .worded("other leaders of {topic} are elected every {every}", "the elections in {topic} end")
             .inFamily(ElectFault.KIND.family())
             .excludedFromRandom("the family 'elect' draws single elections, which the shrinker can remove one by one");
 

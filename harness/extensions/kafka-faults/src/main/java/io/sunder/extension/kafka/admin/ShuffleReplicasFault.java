@@ -48,6 +48,7 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
                                     .withSynonyms("interval")),
                     (entries, names) ->
                             new ShuffleReplicasFault(names.topic(entries.required("topic")), Rounds.pause(entries)))
+            .worded("replicas of {topic} are reassigned every {every}", "the reassignments in {topic} end")
             .inFamily(ReassignFault.KIND.family())
             .excludedFromRandom("the family 'reassign' draws single moves, which the shrinker can remove one by one");
 

@@ -38,6 +38,7 @@ public record ShuffleVotersFault(Duration every) implements Fault {
                             .orElse("500ms")
                             .withSynonyms("interval")),
                     ShuffleVotersFault::read)
+            .worded("voters are removed and added every {every}", "the changes of voters end")
             .excludedFromRandom("it needs several controllers");
 
     private static final int MIN_VOTERS = 2;

@@ -43,18 +43,22 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public record ThrottleReplicationFault(String partition, long bytesPerSecond) implements Fault {
     public static final FaultKind KIND = FaultKind.of(
-            "throttle-replication",
-            "limits the replication rate of a partition: partition, bytes-per-second",
-            "{partition: orders-0, bytes-per-second: 20000}",
-            MappingSyntax.of(
-                    key("partition", NameSyntax.PARTITION, "The partition.").required(),
-                    key(
-                                    "bytes-per-second",
-                                    ScalarSyntax.integer(1, Long.MAX_VALUE),
-                                    "The limit for followers outside the ISR.")
-                            .required()
-                            .withSynonyms("rate")),
-            ThrottleReplicationFault::read);
+                    "throttle-replication",
+                    "limits the replication rate of a partition: partition, bytes-per-second",
+                    "{partition: orders-0, bytes-per-second: 20000}",
+                    MappingSyntax.of(
+                            key("partition", NameSyntax.PARTITION, "The partition.")
+                                    .required(),
+                            key(
+                                            "bytes-per-second",
+                                            ScalarSyntax.integer(1, Long.MAX_VALUE),
+                                            "The limit for followers outside the ISR.")
+                                    .required()
+                                    .withSynonyms("rate")),
+                    ThrottleReplicationFault::read)
+            .worded(
+                    "{targets} is replicated at {bytes-per-second} bytes/s at most",
+                    "{targets} is replicated at full speed");
 
     private static Fault read(Entries entries, ClusterNames names) {
         return new ThrottleReplicationFault(

@@ -54,6 +54,7 @@ public record ClockSkewFault(Selector nodes, Duration by) implements Fault {
                                             "The offset, such as 5s or -10m.")
                                     .required()),
                     ClockSkewFault::read)
+            .worded("the {clock|clocks} of {targets} {moves|move} by {by}", "{targets} {has|have} the right time again")
             .withSynonyms("clock", "skew")
             .excludedFromRandom("it needs libfaketime, which may not be installed");
 

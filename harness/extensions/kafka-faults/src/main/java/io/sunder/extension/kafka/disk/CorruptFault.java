@@ -66,6 +66,9 @@ public record CorruptFault(Selector nodes, String partition, How how, Where wher
                                             "The part of the log that is damaged.")
                                     .orElse(Where.TAIL)),
                     CorruptFault::read)
+            .worded(
+                    "{targets} {is|are} killed, and {its|their} log of {partition} is damaged",
+                    "{targets} {restarts|restart}")
             .terminatingNodes();
 
     /** The type of corruption. */

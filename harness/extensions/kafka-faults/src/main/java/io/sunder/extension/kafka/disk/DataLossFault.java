@@ -34,6 +34,7 @@ public record DataLossFault(Scope scope, Selector nodes) implements Fault {
                     "kills brokers, then restarts them with an empty disk",
                     "isr-follower(orders-0)",
                     (value, names) -> read(Scope.EVERYTHING, value, names))
+            .worded("{targets} {is|are} killed, and {loses|lose} all data", "{targets} {restarts|restart}")
             .terminatingNodes();
 
     private static final FaultKind LOSE_UNFLUSHED = FaultKind.ofNodes(
@@ -41,6 +42,7 @@ public record DataLossFault(Scope scope, Selector nodes) implements Fault {
                     "kills brokers, removes what was not fsynced, then restarts them",
                     "[1, 2]",
                     (value, names) -> read(Scope.UNFLUSHED, value, names))
+            .worded("{targets} {is|are} killed, and {loses|lose} what was not fsynced", "{targets} {restarts|restart}")
             .terminatingNodes();
 
     public static final List<FaultKind> KINDS = List.of(WIPE, LOSE_UNFLUSHED);

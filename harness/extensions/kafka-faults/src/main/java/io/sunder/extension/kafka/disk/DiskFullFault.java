@@ -57,6 +57,7 @@ public record DiskFullFault(Selector nodes, int megabytes) implements Fault {
                                             "The size of each broker's disk.")
                                     .orElse(DEFAULT_MEGABYTES)),
                     DiskFullFault::read)
+            .worded("{targets} {runs|run} out of disk space", "{targets} {has|have} disk space again")
             .excludedFromRandom("all brokers would get small disks, which could also fill up during other faults");
 
     private static Fault read(Entries entries, ClusterNames names) {

@@ -66,6 +66,7 @@ public record FailLogDirFault(Selector nodes, Location location, boolean replace
                             key("replace", ScalarSyntax.BOOLEAN, "Whether the directory is empty after the heal.")
                                     .orElse(false)),
                     FailLogDirFault::read)
+            .worded("a log directory of {targets} fails", "{targets} {restarts|restart} with all log directories")
             .withSynonyms("fail-disk", "disk-failure")
             .excludedFromRandom("it needs several log directories");
 

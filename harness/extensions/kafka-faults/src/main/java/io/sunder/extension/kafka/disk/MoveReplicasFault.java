@@ -66,6 +66,9 @@ public record MoveReplicasFault(Selector nodes, Optional<String> partition, Dura
                             key("every", ScalarSyntax.DURATION, "The time between two rounds.")
                                     .orElse("1s")),
                     MoveReplicasFault::read)
+            .worded(
+                    "{targets} {moves|move} replicas between log directories every {every}",
+                    "{targets} {stops|stop} moving replicas")
             .withSynonyms("alter-log-dirs", "move-log-dir")
             .excludedFromRandom("it needs several log directories");
 

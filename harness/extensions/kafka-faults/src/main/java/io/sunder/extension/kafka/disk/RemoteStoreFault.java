@@ -67,6 +67,9 @@ public record RemoteStoreFault(Selector nodes, List<Operation> operations, Durat
                     "{nodes: [1, 2, 3], operations: [upload]}",
                     MappingSyntax.withShorthand(NODES, OPERATIONS),
                     (entries, names) -> read(entries, names, Duration.ZERO))
+            .worded(
+                    "calls of {targets} to the remote store fail",
+                    "calls of {targets} to the remote store succeed again")
             .excludedFromRandom(NEEDS_TIERING);
 
     public static final FaultKind SLOW = FaultKind.of(
@@ -79,6 +82,9 @@ public record RemoteStoreFault(Selector nodes, List<Operation> operations, Durat
                             key("latency", ScalarSyntax.DURATION, "The time that each call takes.")
                                     .orElse("1s")),
                     RemoteStoreFault::readSlow)
+            .worded(
+                    "calls of {targets} to the remote store take {latency}",
+                    "calls of {targets} to the remote store are fast again")
             .excludedFromRandom(NEEDS_TIERING);
 
     public RemoteStoreFault {

@@ -45,6 +45,9 @@ public record TearFilesFault(Selector nodes, FileType files) implements Fault {
                                             "The files that are damaged.")
                                     .orElse(FileType.ALL)),
                     TearFilesFault::read)
+            .worded(
+                    "{targets} {is|are} killed, and files that recovery rebuilds are torn",
+                    "{targets} {restarts|restart}")
             .terminatingNodes()
             .excludedFromRandom("only Apache Kafka is known to rebuild these files");
 

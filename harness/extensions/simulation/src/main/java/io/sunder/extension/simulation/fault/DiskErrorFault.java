@@ -67,6 +67,7 @@ public record DiskErrorFault(Selector nodes, Operation operation, int nth, Strin
                                             "The error of the operating system.")
                                     .orElse(ErrorCode.IO)),
                     DiskErrorFault::read)
+            .worded("a {operation} will fail on the disk of {targets}", "the disk of {targets} works again")
             .onlyInSimulation();
 
     /** The error of the operating system. */

@@ -37,6 +37,7 @@ public record PowerLossFault(Selector nodes) implements Fault {
                     "kills nodes, drops or tears the writes that were not fsynced, then restarts them",
                     "[leader(orders-0), controller]",
                     (value, names) -> new PowerLossFault(names.nodes(value)))
+            .worded("{targets} {loses|lose} power", "{targets} {restarts|restart}")
             .terminatingNodes()
             .onlyInSimulation();
 

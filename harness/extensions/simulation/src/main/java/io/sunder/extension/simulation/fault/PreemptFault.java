@@ -59,6 +59,9 @@ public record PreemptFault(Selector nodes, int percent, Duration maxHold, String
                             key("classes", ScalarSyntax.TEXT, "A pattern for the classes in which threads are held.")
                                     .orElse(ALL)),
                     PreemptFault::read)
+            .worded(
+                    "threads of {targets} are preempted for up to {max-hold}",
+                    "threads of {targets} are no longer preempted")
             .onlyInSimulation();
 
     /** Creates a fault for all threads and classes. */

@@ -47,6 +47,7 @@ public record SlowDiskFault(Selector nodes, Duration write, Duration fsync) impl
                             key("fsync", ScalarSyntax.DURATION, "The time that each fsync takes.")
                                     .orElse("500ms")),
                     SlowDiskFault::read)
+            .worded("on {targets}, a write takes {write} and an fsync {fsync}", "the disk of {targets} is fast again")
             .onlyInSimulation();
 
     private static Fault read(Entries entries, ClusterNames names) {

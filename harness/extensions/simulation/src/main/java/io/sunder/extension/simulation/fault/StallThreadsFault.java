@@ -52,6 +52,7 @@ public record StallThreadsFault(Selector nodes, String threads, OptionalInt coun
                                             "How many threads are drawn. With 'threads', the default is all that match.")
                                     .orElse(DEFAULT_COUNT)),
                     StallThreadsFault::read)
+            .worded("some threads of {targets} stall", "the threads of {targets} continue")
             .onlyInSimulation();
 
     private static Fault read(Entries entries, ClusterNames names) {

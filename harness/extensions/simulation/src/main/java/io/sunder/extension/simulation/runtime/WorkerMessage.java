@@ -8,6 +8,8 @@ public record WorkerMessage(Kind kind, String text) {
     public enum Kind {
         /** A line for the console. */
         OUTPUT,
+        /** A line for a verbose console. */
+        DETAIL,
         /** A warning, which a quiet console shows too. */
         NOTE,
         /** A message that the next one replaces. */
