@@ -11,21 +11,24 @@ topics:
     replication-factor: 3
     config: {min.insync.replicas: 2}
 workload: {name: log, producers: 2, in-flight: 16, consumers: 2, end-offset-readers: 1, rate: 200, record-size: 100}
-time-limit: 20s
 min-acknowledged: 100
-# Each fault waits for an event, so that it also takes effect on a slow machine.
+nodes: {first-leader: leader(orders-0)}
+# Each step begins when the one before it is over.
 faults:
+  - wait: {acked: 100}
   - id: links-delayed
-    when: {acked: 100}
-    delay: {from: followers(orders-0), to: leader(orders-0), latency: 100ms, jitter: 50ms}
+    delay: {from: followers(orders-0), to: first-leader, latency: 100ms, jitter: 50ms}
     for: 4s
   - id: links-cut
-    after: links-delayed
-    cut: {from: followers(orders-0), to: leader(orders-0)}
-    for: 4s
+    cut: {from: followers(orders-0), to: first-leader}
+  - wait: {witnessed: links-cut}
+  - wait: 2s
   # By now the leader has records that no follower has, and must not have acknowledged them.
   - id: leader-killed
-    when: {witnessed: links-cut, delay: 2s}
-    kill: leader(orders-0)
-    restart-after: 3s
+    kill: first-leader
+  - wait: 2s
+  - heal: links-cut
+  - wait: 1s
+  - heal: leader-killed
+  - wait: 5s
 expect: valid

@@ -158,7 +158,7 @@ public final class ClusterNames {
                             }
                         },
                 NameSyntax.BROKER.name(), this::brokerOrName,
-                NameSyntax.NODE_ID.name(), this::id,
+                NameSyntax.NODE_ID.name(), this::idOrName,
                 NameSyntax.BROKER_ID.name(), this::broker,
                 NameSyntax.LINK.name(), this::link,
                 NameSyntax.PARTITION.name(), this::partition,
@@ -423,9 +423,13 @@ public final class ClusterNames {
         }
     }
 
-    /** Reads a list of node ids. Roles are not allowed. */
-    public List<Integer> ids(YamlValue value) {
-        return value.list().stream().map(this::id).toList();
+    /** Reads a list of ids and names. Roles are not allowed. */
+    public Selector.All idsOrNames(YamlValue value) {
+        return new Selector.All(value.list().stream().map(this::idOrName).toList());
+    }
+
+    private Selector idOrName(YamlValue value) {
+        return name(value).map(Selector.class::cast).orElseGet(() -> new Selector.ById(id(value)));
     }
 
     /** Reads the id of a node. A role is not allowed. */
@@ -436,9 +440,9 @@ public final class ClusterNames {
         return byId.id();
     }
 
-    public static void requireDistinct(YamlValue value, List<Integer> ids) {
-        if (ids.stream().distinct().count() != ids.size()) {
-            throw value.error("a node appears twice: " + ids);
+    public static void requireDistinct(YamlValue value, List<Selector> nodes) {
+        if (nodes.stream().distinct().count() != nodes.size()) {
+            throw value.error("a node appears twice: " + nodes);
         }
     }
 

@@ -54,8 +54,8 @@ public final class NameSyntax {
     public static final NamedSyntax MESSAGE_END =
             new NamedSyntax("message-end", idOr(ID + "|" + NAME + "|" + INSTANCE, "the id of a node"));
 
-    /** A node that is given by its id or its name, and not by a role. */
-    public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID, "the id of a node"));
+    /** A node that is given by its id or by a name of the scenario's {@code nodes}, and not by a role. */
+    public static final NamedSyntax NODE_ID = new NamedSyntax("node-id", idOr(ID + "|" + NAME, "the id of a node"));
 
     /** A broker that is given by its id or its name. */
     public static final NamedSyntax BROKER_ID =

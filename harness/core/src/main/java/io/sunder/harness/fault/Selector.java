@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -147,6 +148,18 @@ public sealed interface Selector
         static All ids(int first, int count) {
             return new All(IntStream.range(first, first + count)
                     .<Selector>mapToObj(ById::new)
+                    .toList());
+        }
+
+        /** Returns the list of these ids. */
+        public static All of(List<Integer> ids) {
+            return new All(ids.stream().<Selector>map(ById::new).toList());
+        }
+
+        /** Returns a copy of a list of ids and names in which each name is replaced. */
+        public All mapNames(UnaryOperator<Selector> replacement) {
+            return new All(parts.stream()
+                    .flatMap(part -> (part instanceof NamedSelector ? replacement.apply(part) : part).parts().stream())
                     .toList());
         }
 

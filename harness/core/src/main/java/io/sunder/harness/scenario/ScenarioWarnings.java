@@ -3,6 +3,7 @@ package io.sunder.harness.scenario;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.RemoteStore;
 import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.link.MisdirectedLinks;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import java.util.List;
@@ -35,10 +36,17 @@ public final class ScenarioWarnings {
                 Racks.allowFollowerReads(scenario));
         boolean otherFaults = scenario.faults().size() > 1 || scenario.nemesis().isPresent();
         return scenario.faults().stream()
+                .filter(spec -> !mayHaveOutdatedNames(scenario, spec))
                 .flatMap(spec -> links
                         .warning(spec.fault(), simultaneous(scenario, spec), otherFaults)
                         .map(warning -> scenario.name() + ", fault " + spec.id() + ": " + warning)
                         .stream());
+    }
+
+    /** After an earlier fault, the node of a name need not have its role any more. */
+    private static boolean mayHaveOutdatedNames(Scenario scenario, FaultSpec spec) {
+        return scenario.faults().indexOf(spec) > 0
+                && spec.fault().selectors().stream().anyMatch(NamedSelector.class::isInstance);
     }
 
     private static List<Fault> simultaneous(Scenario scenario, FaultSpec spec) {

@@ -122,7 +122,6 @@ class ScenarioFileTest {
             "name: [x"                                                     | s.yaml:1:
             "name: x\\nexpect: ok"                                         | s.yaml:2:9: scenario.expect: 'ok' is not a verdict
             "name: x\\nbrokers: 2\\ntopics: [{name: t}]"                   | replication factor 3 needs as many brokers; there are 2
-            "name: x\\nfaults: [{kill: 1}]"                                | s.yaml:2:10: scenario.faults[0]: the key 'at', 'after' or 'when' is missing
             "name: x\\nfaults: [{at: 1s}]"                                 | no fault kind
             "name: x\\nfaults: [{at: 1s, kil: 1}]"                         | unknown fault kind 'kil'
             "name: x\\nfaults: [{at: 1s, kill: 1, pause: 2}]"              | several fault kinds

@@ -186,14 +186,16 @@ final class TestRun implements RunListener, AutoCloseable {
         if (!historyRequested) {
             return false;
         }
-        return fullScenario
+        boolean stepsAreOver =
+                settings.scenario().endsWithSteps() && live.join().nemesis().hasFinishedSteps();
+        return fullScenario && !stepsAreOver
                 ? elapsed.compareTo(settings.scenario().limits().time()) >= 0
                 : overtime.isOver(elapsed, live.join().progress().acknowledged());
     }
 
     @Override
     public Duration length(Duration limit, Duration elapsed) {
-        return fullScenario && elapsed.compareTo(limit) < 0 ? limit : elapsed;
+        return fullScenario && !settings.scenario().endsWithSteps() && elapsed.compareTo(limit) < 0 ? limit : elapsed;
     }
 
     /**

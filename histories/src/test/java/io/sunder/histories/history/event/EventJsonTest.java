@@ -64,6 +64,8 @@ class EventJsonTest {
             Note never-ready {'id':'never-ready','phase':'note','targets':[],'problems':['x']}
             ClientsAwaited progress {'id':'progress','phase':'note','targets':[],'pending':[{'name':'x','reads':true,'steps':['a-0']}]}
             HarnessPause harness {'id':'harness','phase':'note','targets':[],'from':1,'to':5,'by':'x'}
+            NameBound name {'id':'name','phase':'note','targets':[],'name':'slow','role':'any','nodes':['broker-2']}
+            Waited wait {'id':'wait','phase':'note','targets':[],'nanos':5,'reached':true,'description':'waited'}
             TraceCompleted trace {'id':'trace','phase':'note','targets':[],'checksum':'crc32c:0a1b2c3d'}
             """;
 

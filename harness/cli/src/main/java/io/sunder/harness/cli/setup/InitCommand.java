@@ -48,7 +48,7 @@ public final class InitCommand implements Runnable {
             brokers: 3
 
             # Sunder shortens Kafka's timeouts, so that faults take effect within seconds.
-            # 'kafka' keeps Kafka's own; the faults and the time limit must then be longer.
+            # 'kafka' keeps Kafka's own; the faults must then be longer.
             defaults: sunder
 
             # Broker settings.
@@ -71,23 +71,25 @@ public final class InitCommand implements Runnable {
             # A lost write, or a consumer that goes back, fails the run, even if the settings allow it. To require more:
             # require: [no-duplicates, order]
 
-            # The workload ends shortly after the last fault, and at the latest at the time limit.
-            time-limit: 1m30s
-            after-last-heal: 5s
+            # Each name stands for the broker that has its role when the name is first used.
+            nodes:
+              old: leader(orders-0)
+              slow: follower(orders-0)
 
-            # Each fault has a trigger (at, after or when), a kind, and a duration. 'sunder list faults' shows all kinds.
-            # Prefer roles such as leader(orders-0) to broker ids, and events to times.
+            # The steps, in order. 'sunder list faults' shows all kinds of fault. One without 'for' lasts until a step
+            # heals it. After the last step, everything is healed and the workload ends.
             faults:
+              - wait: {acked: 200}
               # A follower connects to its leader, so the records travel in the responses.
-              - when: {acked: 200}
-                blackhole: {from: follower(orders-0), to: leader(orders-0), direction: response}
-                for: 8s
+              - blackhole: {from: slow, to: old, direction: response}
+              - wait: {out-of-isr: slow}
+              - kill: old
+              - wait: 4s
+              - heal: all
+              - wait: 5s
 
-              - when: {isr-shrunk: orders-0}
-                kill: leader(orders-0)
-                restart-after: 4s
-
-            # To add random faults, which are drawn from the seed:
+            # To add random faults, which are drawn from the seed, until the time limit:
+            # time-limit: 1m30s
             # nemesis: {kinds: [kill, pause, link], interval: 5s}
             """;
 

@@ -49,19 +49,18 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
                     BridgeFault::read)
             .inFamily(LinkInjection.FAMILY);
 
-    /** Two groups of node ids that cannot reach each other. A node in neither group reaches both. */
-    public record Sides(List<Integer> one, List<Integer> other) {
-        public Sides {
-            one = List.copyOf(one);
-            other = List.copyOf(other);
+    /** Two groups of nodes that cannot reach each other. A node in neither group reaches both. */
+    public record Sides(Selector.All one, Selector.All other) {
+        public Sides(List<Integer> one, List<Integer> other) {
+            this(Selector.All.of(one), Selector.All.of(other));
         }
 
         boolean separates(String a, String b) {
             return (has(one, a) && has(other, b)) || (has(other, a) && has(one, b));
         }
 
-        private static boolean has(List<Integer> side, String name) {
-            return side.stream().anyMatch(id -> Integer.toString(id).equals(name));
+        private static boolean has(Selector side, String name) {
+            return side.ids().stream().anyMatch(id -> Integer.toString(id).equals(name));
         }
 
         /** Splits the brokers and the controllers randomly, each as evenly as possible. */
@@ -100,10 +99,11 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
         if (both.size() != 2) {
             throw value.error("two lists of node ids were expected, not " + both.size());
         }
-        Sides sides = new Sides(names.ids(both.get(0)), names.ids(both.get(1)));
+        Sides sides = new Sides(names.idsOrNames(both.get(0)), names.idsOrNames(both.get(1)));
         ClusterNames.requireDistinct(
                 value,
-                Stream.concat(sides.one().stream(), sides.other().stream()).toList());
+                Stream.concat(sides.one().parts().stream(), sides.other().parts().stream())
+                        .toList());
         return sides;
     }
 
@@ -116,14 +116,21 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
     public Object yaml() {
         return YamlMapping.of(
                 "node", node.yaml(),
-                "sides", sides.map(both -> List.of(both.one(), both.other())),
+                "sides",
+                        sides.map(
+                                both -> List.of(both.one().yaml(), both.other().yaml())),
                 "effect", effect.kind(),
                 "links", YamlMapping.unless(LinkGroup.NODES, links));
     }
 
     @Override
     public Fault mapSelectors(UnaryOperator<Selector> replacement) {
-        return new BridgeFault(replacement.apply(node), sides, effect, links);
+        return new BridgeFault(
+                replacement.apply(node),
+                sides.map(both ->
+                        new Sides(both.one().mapNames(replacement), both.other().mapNames(replacement))),
+                effect,
+                links);
     }
 
     @Override
@@ -145,8 +152,8 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
     @Override
     public Declaration declaration() {
         boolean ofControllers = links == LinkGroup.QUORUM
-                || sides.filter(both -> Selector.of(both.one()).hasController()
-                                || Selector.of(both.other()).hasController())
+                || sides.filter(both ->
+                                both.one().hasController() || both.other().hasController())
                         .isPresent();
         return new Declaration(LinkInjection.requirements(this, ofControllers), LinkInjection.EFFECTS, List.of());
     }

@@ -23,16 +23,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
  * Lets each node receive from a different majority, which includes itself, and applies the effect to traffic from the
  * other nodes. This is Jepsen's majorities ring.
  *
- * @param order the node ids in ring order; empty to draw the order from the run's seed
+ * @param order the nodes in ring order; empty to draw the order from the run's seed
  * @param links the links that may be affected
  */
-public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGroup links) implements Fault {
+public record MajorityRingFault(Selector.All order, LinkEffect effect, LinkGroup links) implements Fault {
     public static final FaultKind KIND = FaultKind.of(
                     "majority-ring",
                     "lets each node receive from a different majority: effect, links",
@@ -49,8 +50,8 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
 
     private static final int MIN_NODES = 3;
 
-    public MajorityRingFault {
-        order = List.copyOf(order);
+    public MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGroup links) {
+        this(Selector.All.of(order), effect, links);
     }
 
     private static Fault read(Entries entries, ClusterNames names) {
@@ -58,9 +59,9 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
         names.requireThree(entries.owner(), links);
         LinkEffect effect = LinkEffects.partitionEffect(entries);
         LinkEffects.requireOneWay(effect, entries);
-        List<Integer> order = entries.find("order").map(names::ids).orElse(List.of());
-        ClusterNames.requireDistinct(entries.owner(), order);
-        if (!order.isEmpty() && order.size() < MIN_NODES) {
+        Selector.All order = entries.find("order").map(names::idsOrNames).orElse(Selector.All.of(List.of()));
+        ClusterNames.requireDistinct(entries.owner(), order.parts());
+        if (!order.parts().isEmpty() && order.parts().size() < MIN_NODES) {
             throw entries.required("order").error("a ring has at least " + MIN_NODES + " nodes");
         }
         return new MajorityRingFault(order, effect, links);
@@ -74,14 +75,19 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
     @Override
     public Object yaml() {
         return YamlMapping.of(
-                "order", YamlMapping.unless(List.of(), order),
+                "order", YamlMapping.unless(List.of(), order.yaml()),
                 "effect", effect.kind(),
                 "links", YamlMapping.unless(LinkGroup.NODES, links));
     }
 
     @Override
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return new MajorityRingFault(order.mapNames(replacement), effect, links);
+    }
+
+    @Override
     public Fault resolve(FaultContext context, RandomGenerator random) {
-        if (!order.isEmpty()) {
+        if (!order.parts().isEmpty()) {
             return this;
         }
         List<String> members = new ArrayList<>();
@@ -98,7 +104,7 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
 
     @Override
     public Declaration declaration() {
-        boolean ofControllers = links == LinkGroup.QUORUM || Selector.of(order).hasController();
+        boolean ofControllers = links == LinkGroup.QUORUM || order.hasController();
         return new Declaration(LinkInjection.requirements(this, ofControllers), LinkInjection.EFFECTS, List.of());
     }
 
@@ -117,13 +123,13 @@ public record MajorityRingFault(List<Integer> order, LinkEffect effect, LinkGrou
         if (position < 0 || other < 0) {
             return false;
         }
-        int majority = order.size() / 2 + 1;
+        int majority = order.parts().size() / 2 + 1;
         int before = (majority - 1) / 2;
-        int ahead = Math.floorMod(other - position + before, order.size());
+        int ahead = Math.floorMod(other - position + before, order.parts().size());
         return ahead >= majority;
     }
 
     private int position(String name) {
-        return TraceMessage.isClient(name) ? -1 : order.indexOf(Integer.valueOf(name));
+        return TraceMessage.isClient(name) ? -1 : order.ids().indexOf(Integer.valueOf(name));
     }
 }

@@ -59,7 +59,10 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
             return simultaneous.stream().anyMatch(other -> isOpposite(other, ends))
                     ? Optional.empty()
                     : Optional.of(miss + "For the traffic from the leader to a follower, write "
-                            + reversed(link, new Between(Optional.of(leader), ends.to())));
+                            + reversed(
+                                    link,
+                                    new Between(
+                                            Optional.of(from.definition().equals(leader) ? from : leader), ends.to())));
         }
         return leaderMayChange ? Optional.empty() : Optional.of(miss + "Write " + form(link, ends.from(), leader));
     }
@@ -106,7 +109,7 @@ public record MisdirectedLinks(Replication replication, Topology topology, boole
     }
 
     private static boolean all(Selector nodes, Predicate<Selector> test) {
-        return nodes.parts().stream().allMatch(test);
+        return nodes.parts().stream().map(Selector::definition).allMatch(test);
     }
 
     private static boolean isOpposite(Fault other, Between ends) {

@@ -241,6 +241,11 @@ public final class FaultScheduler implements AutoCloseable {
         return stopped;
     }
 
+    /** Returns whether the schedule has steps, and has taken all that it will. */
+    public boolean hasFinishedSteps() {
+        return steps.flatMap(StepSequence::end).isPresent();
+    }
+
     /** Returns the faults that were injected or skipped so far, in schedule order. */
     public List<InjectedFault> injected() {
         return faults.stream().flatMap(fault -> fault.snapshot().stream()).toList();

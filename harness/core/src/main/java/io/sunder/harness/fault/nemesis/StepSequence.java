@@ -41,6 +41,8 @@ final class StepSequence {
     /** The watch of the current or the next wait. Only the thread of the steps uses it. */
     private Optional<Condition.Watch> watch = Optional.empty();
 
+    private boolean hasFailedWait;
+
     /** Creates the steps among some entries. {@code faultsById} lacks the faults with {@code at: start}. */
     StepSequence(
             List<ScheduleEntry> entries,
@@ -90,6 +92,12 @@ final class StepSequence {
         }
         closeWatch();
         if (stopped) {
+            // The faults that were not injected are recorded by themselves.
+            entries.stream()
+                    .skip(next)
+                    .filter(entry -> !hasFailedWait && !(entry instanceof FaultSpec))
+                    .findFirst()
+                    .ifPresent(entry -> noteUntested("the run ended before " + entry.describe()));
             return;
         }
         if (next < entries.size()) {
@@ -161,11 +169,7 @@ final class StepSequence {
         if (await(fault::isInjectionOver, NemesisClock.NO_DEADLINE)) {
             fault.heal();
         }
-        if (await(fault::hasEnded, NemesisClock.NO_DEADLINE)) {
-            return true;
-        }
-        noteUntested("the run ended before the step that heals " + id);
-        return false;
+        return await(fault::hasEnded, NemesisClock.NO_DEADLINE);
     }
 
     private boolean sleep(Duration from, Duration time) {
@@ -227,6 +231,7 @@ final class StepSequence {
         String description = "waited " + seconds(waited) + outcome;
         log.note(new StepEvent.Waited(waited.toNanos(), reached, description));
         if (!reached) {
+            hasFailedWait = true;
             noteUntested(description);
         }
         return reached;

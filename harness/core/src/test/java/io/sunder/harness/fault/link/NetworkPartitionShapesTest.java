@@ -70,13 +70,14 @@ class NetworkPartitionShapesTest {
         Set<List<Integer>> drawn = new HashSet<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             BridgeFault.Sides halves = BridgeFault.Sides.drawn(nodes(4), List.of("101"), new SplittableRandom(seed));
-            assertEquals(5, halves.one().size() + halves.other().size());
-            assertEquals(1, Math.abs(halves.one().size() - halves.other().size()));
-            String first = halves.one().get(0).toString();
-            String second = halves.other().get(0).toString();
+            assertEquals(5, halves.one().ids().size() + halves.other().ids().size());
+            assertEquals(
+                    1, Math.abs(halves.one().ids().size() - halves.other().ids().size()));
+            String first = halves.one().ids().get(0).toString();
+            String second = halves.other().ids().get(0).toString();
             assertTrue(halves.separates(first, second) && halves.separates(second, first));
             assertFalse(halves.separates(first, first) || halves.separates(first, "not there"));
-            drawn.add(halves.one());
+            drawn.add(halves.one().ids());
         }
         assertTrue(drawn.size() > 6, drawn::toString);
     }

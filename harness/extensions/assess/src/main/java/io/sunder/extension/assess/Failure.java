@@ -98,6 +98,8 @@ public record Failure(Scenario written) {
         }
         if (scenario.faults().isEmpty()) {
             throw new ScenarioException(source, "a failure needs a list of 'faults'");
+        } else if (scenario.schedule().hasSteps()) {
+            throw root.key("faults").error("a failure has no steps; give each fault 'at', 'after' or 'when'");
         }
         return scenario;
     }

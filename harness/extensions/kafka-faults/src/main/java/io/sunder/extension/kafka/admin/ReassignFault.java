@@ -13,6 +13,7 @@ import io.sunder.harness.fault.Injection;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.Requirement;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Shuffle;
 import io.sunder.harness.fault.admin.AdminInjection;
 import io.sunder.harness.io.yaml.ChoiceSyntax;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -46,7 +48,7 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
                             key(
                                             "to",
                                             ChoiceSyntax.listOr(
-                                                    new ListSyntax(NameSyntax.BROKER_ID, 1),
+                                                    new ListSyntax(NameSyntax.BROKER, 1),
                                                     ScalarSyntax.constants(Move.class, "is not a list of brokers")),
                                             "The new replicas, preferred leader first, or how to choose them.")
                                     .required()),
@@ -57,9 +59,14 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
     public sealed interface Goal {}
 
     /** An explicit list of brokers, preferred leader first. */
-    public record Replicas(List<Integer> ids) implements Goal {
-        public Replicas {
-            ids = List.copyOf(ids);
+    public record Replicas(Selector.All brokers) implements Goal {
+        public Replicas(List<Integer> ids) {
+            this(Selector.All.of(ids));
+        }
+
+        /** Returns the ids, after the names have been replaced. */
+        public List<Integer> ids() {
+            return brokers.ids();
         }
     }
 
@@ -103,11 +110,11 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
         if (!to.isList()) {
             return to.constant(Move.class);
         }
-        List<Integer> ids = to.list().stream().map(names::broker).toList();
-        if (new HashSet<>(ids).size() < ids.size()) {
+        List<Selector> brokers = to.list().stream().map(names::brokerOrName).toList();
+        if (new HashSet<>(brokers).size() < brokers.size()) {
             throw to.error("a list of distinct brokers was expected");
         }
-        return new Replicas(ids);
+        return new Replicas(new Selector.All(brokers));
     }
 
     @Override
@@ -117,7 +124,18 @@ public record ReassignFault(String partition, Goal goal) implements Fault {
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("partition", partition, "to", goal instanceof Replicas replicas ? replicas.ids() : goal);
+        return YamlMapping.of(
+                "partition",
+                partition,
+                "to",
+                goal instanceof Replicas replicas ? replicas.brokers().yaml() : goal);
+    }
+
+    @Override
+    public Fault mapSelectors(UnaryOperator<Selector> replacement) {
+        return goal instanceof Replicas replicas
+                ? new ReassignFault(partition, new Replicas(replicas.brokers().mapNames(replacement)))
+                : this;
     }
 
     /** Reads the replicas with the Admin API, because during a reassignment metadata lists both old and new ones. */
