@@ -269,7 +269,7 @@ final class Checkers {
             List.of(MONOTONIC_READS, ORDER, CONSISTENT_READS)
                     .forEach(guarantee -> report.untested(guarantee, "positions in the log", why));
         }
-        report.add(UsedSettings.ofSends(history, index));
+        report.add(UsedSettings.ofSends(history, index, partition.evidence()::survived));
         report.add(new PartitionSummary(
                 index.name(),
                 IncompleteReads.incompleteRead(history, number),

@@ -203,6 +203,24 @@ public final class PartitionTimeline {
                 .isPresent();
     }
 
+    /**
+     * Returns the first event at which the leader of a phase reported its state, or {@link EventIndex#NEVER}. If the
+     * history has no metadata of brokers, the controller's report stands in for it.
+     */
+    public long reportedByLeader(Phase phase) {
+        ObservedState state = phase.state();
+        return observed.fromBrokers().stream()
+                .filter(report -> report.event() >= phase.earliestEvent()
+                        && report.state().epoch() == state.epoch()
+                        && report.state().leader() == state.leader()
+                        && report.state().isr().size() == state.isr().size()
+                        && report.state().isr().containsAll(state.isr())
+                        && report.knownTo().contains(state.leader()))
+                .mapToLong(Observation::event)
+                .findFirst()
+                .orElse(observed.fromBrokers().isEmpty() ? phase.observedEvent() : EventIndex.NEVER);
+    }
+
     private long leftEpochBy(Phase phase) {
         return epochs.enteredBy(
                 phase.state().leader(),
