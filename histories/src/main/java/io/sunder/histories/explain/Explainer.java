@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * Explains one record or anomaly of a history. This takes two passes over the file, or three if the query names
- * an event. It needs the memory of a check, plus a bounded timeline.
+ * Explains one record or anomaly of a history. This takes up to three passes over the file, or four if the query
+ * names an event. It needs the memory of a check, plus a bounded timeline.
  */
 public final class Explainer {
     /** The default number of messages to show before an anomaly. */
@@ -58,8 +58,12 @@ public final class Explainer {
      * @param requirements what to check in addition to the requirements of the header
      */
     public static Explanation explain(Path file, Requirements requirements, Query query, int messages) {
-        HistoryIndex historyIndex = HistoryIndex.of(HistorySource.of(file).requiring(requirements));
-        Explanation explanation = withoutMessages(file, historyIndex, query);
+        return explain(file, HistoryIndex.of(HistorySource.of(file).requiring(requirements)), query, messages);
+    }
+
+    /** Like {@link #explain(Path, Requirements, Query, int)}, for a history that is already indexed. */
+    public static Explanation explain(Path file, HistoryIndex historyIndex, Query query, int messages) {
+        Explanation explanation = withCitedOperations(file, historyIndex, withoutMessages(file, historyIndex, query));
         TraceFile trace = TraceBinding.bind(TraceFile.of(file), historyIndex);
         MessageList list = MessageSelector.select(trace, focus(explanation, query, messages));
         if (query instanceof Query.OfMessage of
@@ -68,6 +72,19 @@ public final class Explainer {
                     "there is no message " + of.sequence() + " (" + list.trace().describe() + ")");
         }
         return explanation.withMessages(trace.path().map(present -> list));
+    }
+
+    private static Explanation withCitedOperations(Path file, HistoryIndex historyIndex, Explanation explanation) {
+        List<AnomalyExample> cited = Story.told(explanation.findings()).stream()
+                .filter(finding -> !finding.kind().isInvariant())
+                .map(Finding::example)
+                .toList();
+        if (cited.isEmpty()) {
+            return explanation;
+        }
+        CitedOperations operations = new CitedOperations(historyIndex, explanation.partition(), cited);
+        HistoryReader.read(file, historyIndex.partitionIds(), historyIndex.values(), operations);
+        return explanation.withTimeline(operations.addedTo(explanation.timeline()));
     }
 
     /** Shows the requested message, or else the first faulty step, or else the events of the first finding. */
@@ -259,6 +276,7 @@ public final class Explainer {
                 RecordTimeline.merged(trace, historyIndex, subject),
                 findings,
                 extents(checked.verdict(), subject),
+                List.of(),
                 Optional.empty());
     }
 

@@ -30,6 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param timeline the timeline, in order
  * @param findings the findings about the record
  * @param extents the extents that contain the record and their causes, as lines of text
+ * @param errors the exceptions and protocol errors that came with a stall or an exit, as lines of text
  * @param messages the messages of the protocol trace around the record or the first finding; empty if the history
  *     has no trace file
  */
@@ -41,6 +42,7 @@ public record Explanation(
         List<TimelineEntry> timeline,
         List<Finding> findings,
         List<String> extents,
+        List<String> errors,
         Optional<MessageList> messages) {
 
     public Explanation {
@@ -49,17 +51,27 @@ public record Explanation(
         timeline = List.copyOf(timeline);
         findings = List.copyOf(findings);
         extents = List.copyOf(extents);
+        errors = List.copyOf(errors);
     }
 
     static Explanation withoutRecord(
             Verdict verdict, String partition, List<TimelineEntry> timeline, List<Finding> findings) {
         return new Explanation(
-                verdict, partition, List.of(), List.of(), timeline, findings, List.of(), Optional.empty());
+                verdict, partition, List.of(), List.of(), timeline, findings, List.of(), List.of(), Optional.empty());
     }
 
     /** Returns a copy with messages. */
     Explanation withMessages(Optional<MessageList> list) {
-        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, list);
+        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, errors, list);
+    }
+
+    Explanation withTimeline(List<TimelineEntry> entries) {
+        return new Explanation(verdict, partition, offsets, values, entries, findings, extents, errors, messages);
+    }
+
+    /** Returns a copy with the errors of a stall or an exit, which need the logs of the run. */
+    public Explanation withErrors(List<String> lines) {
+        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, lines, messages);
     }
 
     /** Returns the few entries that tell how the first finding came about, by time. */
@@ -80,6 +92,8 @@ public record Explanation(
         for (TimelineEntry entry : story()) {
             line(text, String.format(Locale.ROOT, "%9.3f s  %s", entry.time() / 1e9, entry.text()));
         }
+        text.append(errors.isEmpty() ? "" : "\nErrors that came with the stall or exit\n");
+        errors.forEach(error -> line(text, "  " + error));
         text.append("\nFindings\n");
         if (findings.isEmpty()) {
             text.append("  no anomalies for this " + (values.isEmpty() ? "message" : "record") + "\n");
@@ -157,6 +171,7 @@ public record Explanation(
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
         extents.forEach(line -> node.withArrayProperty("extents").add(line.strip()));
+        errors.forEach(line -> node.withArrayProperty("errors").add(line));
         messages.ifPresent(list -> list.addTo(node));
         return node.toString();
     }

@@ -3,6 +3,7 @@ package io.sunder.histories.verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +17,8 @@ import java.util.stream.Collectors;
  * @param toNanos when the last affected record was acknowledged or first observed
  * @param detectedNanos when the first finding became evident; 0 if the history has no timestamps
  * @param causes the truncations and the election that removed the offsets, by time; empty if the history records none
+ * @param clients the names of the readers that went back, in alphabetical order; empty for other findings
+ * @param replacedLeader present if a leader acknowledged some of these lost records after the election of its successor
  */
 public record Extent(
         String partition,
@@ -24,7 +27,9 @@ public record Extent(
         long fromNanos,
         long toNanos,
         long detectedNanos,
-        List<Cause> causes) {
+        List<Cause> causes,
+        List<String> clients,
+        Optional<ReplacedLeader> replacedLeader) {
     private static final int MAX_LISTED_RANGES = 4;
 
     /**
@@ -56,9 +61,52 @@ public record Extent(
      */
     public record Cause(boolean election, int broker, long timeNanos, String text) {}
 
+    /**
+     * A leader whose acknowledgements arrived after the election of its successor.
+     *
+     * @param broker its node id
+     * @param records the number of lost records that it acknowledged after that election
+     * @param lastNanos the time of the last acknowledgement, since the start of the history
+     * @param proven whether one of them was also sent after the election; otherwise only responses may have been late
+     */
+    public record ReplacedLeader(int broker, long records, long lastNanos, boolean proven) {
+        ReplacedLeader plus(ReplacedLeader more) {
+            return new ReplacedLeader(
+                    broker, records + more.records, Math.max(lastNanos, more.lastNanos), proven || more.proven);
+        }
+
+        /** Returns a sentence without a final period. */
+        public String describe() {
+            return String.format(
+                    Locale.ROOT,
+                    "broker %d acknowledged %,d of the lost records after it had been replaced, until %s",
+                    broker,
+                    records,
+                    seconds(lastNanos));
+        }
+    }
+
     public Extent {
         offsets = List.copyOf(offsets);
         causes = List.copyOf(causes);
+        clients = List.copyOf(clients);
+    }
+
+    /** Creates an extent without readers that went back, and without a replaced leader. */
+    public Extent(
+            String partition,
+            long count,
+            List<OffsetRange> offsets,
+            long fromNanos,
+            long toNanos,
+            long detectedNanos,
+            List<Cause> causes) {
+        this(partition, count, offsets, fromNanos, toNanos, detectedNanos, causes, List.of(), Optional.empty());
+    }
+
+    /** Returns the election that decided, or else the first truncation. */
+    public Optional<Cause> decisive() {
+        return causes.stream().min(Comparator.comparing(cause -> !cause.election));
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 public final class GuaranteeText {
     private static final int MAX_KINDS = 2;
     private static final int MAX_PARTITIONS = 2;
+    private static final int MAX_CLIENTS = 2;
 
     private GuaranteeText() {}
 
@@ -37,6 +38,17 @@ public final class GuaranteeText {
                 + (more > 0 ? "; and " + counted(more, "more kind") : "");
     }
 
+    /** Returns a text such as {@code consumer-6 and consumer-7 went back}, or {@code 5 consumers went back 9 times}. */
+    private static String wentBack(Findings found) {
+        List<String> clients = found.extents().stream()
+                .flatMap(extent -> extent.clients().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return (clients.size() > MAX_CLIENTS ? counted(clients.size(), "consumer") : String.join(" and ", clients))
+                + " went back" + (found.count() > clients.size() ? " " + counted(found.count(), "time") : "");
+    }
+
     private static String describe(Findings found) {
         long count = found.count();
         String times = count == 1 ? "" : " " + counted(count, "time");
@@ -52,7 +64,7 @@ public final class GuaranteeText {
             case VANISHED_READ -> counted(count, "record") + " vanished after a read: " + place(List.of(found));
             case UNSEEN -> counted(count, "record") + are + "behind a hanging transaction";
             case NONMONOTONIC_POLL ->
-                (count == 1 ? "a consumer went back" : "consumers went back" + times)
+                wentBack(found)
                         + range.filter(back -> back.last() > back.first())
                                 .map(back -> " from offset " + back.last() + " to " + back.first())
                                 .orElse("");

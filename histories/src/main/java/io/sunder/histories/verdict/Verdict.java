@@ -6,7 +6,6 @@ import io.sunder.histories.history.LinkNames;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Findings.AnomalyExample;
 import io.sunder.histories.verdict.Findings.Finding;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * The result of checking a history. A verdict depends only on the history and its trace, and is immutable.
@@ -289,32 +287,11 @@ public record Verdict(
     }
 
     /**
-     * Says why the {@link #leading} findings came about, in sentences without a final period. That is the first faulty
-     * step in one of their partitions, or else the election and the truncations, or else the first example.
+     * Says why the {@link #leading} findings came about, and then why each other guarantee was violated: one statement
+     * for each, without a final period. A statement that would only repeat the guarantee's row is left out.
      */
     public List<String> reasons() {
-        return leading().map(this::reasons).orElse(List.of());
-    }
-
-    private List<String> reasons(Findings leading) {
-        Optional<AnomalyExample> faulty = Stream.concat(violations().stream(), Stream.of(leading))
-                .flatMap(found -> found.examples().stream())
-                .filter(example -> example.step().stream()
-                        .anyMatch(step -> leading.extents().stream()
-                                .anyMatch(extent -> extent.partition().equals(example.partition())
-                                        && extent.detectedNanos() >= step.timeNanos())))
-                .min(Comparator.comparingLong(
-                        example -> example.step().orElseThrow().sequence()));
-        List<String> steps = leading.extents().stream()
-                .limit(1)
-                .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
-                .toList();
-        return faulty.isEmpty() && !steps.isEmpty()
-                ? steps
-                : faulty.or(() -> leading.examples().stream().findFirst()).stream()
-                        .map(AnomalyExample::explanation)
-                        .filter(text -> !guarantees.headline().contains(text))
-                        .toList();
+        return Reasons.of(this);
     }
 
     /**
@@ -323,6 +300,16 @@ public record Verdict(
      */
     public Optional<String> responsibility() {
         return Responsibility.of(this);
+    }
+
+    /** Returns the leader that went on acknowledging after an election, with all the records that were lost so. */
+    public Optional<Extent.ReplacedLeader> replacedLeader(Extent.Cause election) {
+        return breaches.stream()
+                .flatMap(found -> found.extents().stream())
+                .filter(extent -> extent.decisive().equals(Optional.of(election)))
+                .flatMap(extent -> extent.replacedLeader().stream())
+                .reduce(Extent.ReplacedLeader::plus)
+                .filter(Extent.ReplacedLeader::proven);
     }
 
     /** Returns the number of anomalies of a kind, in all classes. */

@@ -206,6 +206,7 @@ public final class VerdictJson {
         node.put("from-ms", extent.fromNanos() / 1_000_000)
                 .put("to-ms", extent.toNanos() / 1_000_000)
                 .put("shown-ms", extent.detectedNanos() / 1_000_000);
+        extent.clients().forEach(client -> node.withArrayProperty("clients").add(client));
         for (Extent.Cause cause : extent.causes()) {
             node.withArrayProperty("causes")
                     .addObject()

@@ -57,6 +57,12 @@ public final class RunOutput {
                         : "differs from " + bug.ticket() + ": " + String.join(", ", differences));
     }
 
+    /** Adds the exceptions and protocol errors that came with a stall or an exit. */
+    RunOutput errors(List<String> errors) {
+        errors.forEach(error -> summary.addInFull("errors", error));
+        return this;
+    }
+
     /** Adds what the user's own programs have appended to the history. */
     RunOutput appended(String description) {
         summary.addInFull("appended", description);

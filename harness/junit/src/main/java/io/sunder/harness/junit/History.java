@@ -6,6 +6,7 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.Verdict;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The checked history of a finished run. */
@@ -27,6 +28,10 @@ public final class History {
     /** Returns the verdict. Reading it does not disable the automatic check after the test; see {@link SunderTest}. */
     public Verdict verdict() {
         return result.verdict();
+    }
+
+    List<String> errors() {
+        return result.errors();
     }
 
     Item item(ExpectedVerdict expected) {

@@ -133,6 +133,7 @@ public final class HistoryAssert {
                 .flatMap(Function.identity())
                 .distinct()
                 .forEach(reason -> lines.add("cause: " + reason));
+        actual.errors().forEach(error -> lines.add("error: " + error));
         verdict.guarantees().results().stream()
                 .filter(result ->
                         result.isBroken() || result.status() == Status.UNDECIDED || named.contains(result.guarantee()))

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  *
  * @param tone the name of the colour in page.css, which is amber for a loss or duplicates that are allowed
  * @param required what was demanded beyond the settings; empty if nothing
- * @param reasons the verdict's reasons, except for the elections and truncations, which the report lists with links
+ * @param reasons why the guarantees were broken, and who is responsible
+ * @param errors the exceptions and protocol errors that came with a stall or an exit
  * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
  * @param coverage which writes of the user's own clients were checked, and which were not
@@ -43,6 +44,7 @@ record ReportSummary(
         String heading,
         String required,
         List<String> reasons,
+        List<String> errors,
         List<CauseView> cause,
         List<String> facts,
         List<String> coverage,
@@ -57,16 +59,16 @@ record ReportSummary(
 
     private static final int MAX_REMOVALS = 10;
 
-    static ReportSummary of(Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, BrokerLogs logs) {
+    static ReportSummary of(
+            Verdict verdict,
+            HistoryIndex index,
+            List<ViolationGroup> signatures,
+            List<String> errors,
+            BrokerLogs logs) {
         boolean onlyLogs = verdict.events() == 0 && logs.start().isPresent();
-        List<String> steps = verdict.leading().stream()
-                .flatMap(found -> found.extents().stream().limit(1))
-                .flatMap(extent -> extent.causes().stream().map(Extent.Cause::text))
-                .toList();
         Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
         List<String> reasons = Stream.of(verdict.reasons().stream(), verdict.responsibility().stream(), clientLoss)
                 .flatMap(texts -> texts)
-                .filter(reason -> !steps.contains(reason))
                 .distinct()
                 .map(ReportSummary::sentence)
                 .toList();
@@ -85,6 +87,7 @@ record ReportSummary(
                 sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
                 verdict.requirements().toString(),
                 reasons,
+                errors,
                 cause,
                 facts(verdict, index),
                 verdict.clients().stream()

@@ -6,7 +6,6 @@ import static org.apache.commons.lang3.StringUtils.rightPad;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
-import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.Provenance;
@@ -36,7 +35,7 @@ import java.util.stream.Collectors;
 public final class TerminalVerdict {
     private static final int MAX_WARNINGS = 2;
     private static final int MAX_REASONS = 4;
-    private static final int MAX_EVIDENCE = 3;
+    private static final int MAX_CAUSES = 2;
     private static final int MAX_UNCHECKED = 3;
     private static final int MAX_CLEANED_TOPICS = 2;
     private static final int MAX_COSTS = 3;
@@ -150,9 +149,8 @@ public final class TerminalVerdict {
 
     private void addReasons() {
         List<String> reasons = verdict.reasons();
-        reasons.stream().limit(1).forEach(cause -> summary.addInFull("cause", cause));
+        reasons.stream().limit(MAX_CAUSES).forEach(cause -> summary.addInFull("cause", cause));
         verdict.responsibility().ifPresent(text -> summary.addInFull("cause", text));
-        reasons.stream().limit(MAX_EVIDENCE).skip(1).forEach(step -> summary.add(Rank.OPTIONAL, "cause", step));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             addAll("because", verdict.unknownMessages(), MAX_REASONS);
         } else if (verdict.outcome() == Outcome.INVALID) {

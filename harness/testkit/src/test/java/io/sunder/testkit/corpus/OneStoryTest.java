@@ -54,7 +54,12 @@ class OneStoryTest {
                         "producer 16 received the acknowledgement of value 36376 at offset 143",
                         "orders-0 has leader 2, epoch 0, ISR 2",
                         "fault crash (kill broker-2) is requested",
+                        "consumer 19 read offsets 648 to 659",
                         "broker 3 became leader of orders-0 by an unclean election in epoch 1 at 18.2 s, with log end offset 143",
+                        "consumer 19 failed in the operation poll: LogTruncationException: Truncated partitions"
+                                + " detected with divergent offsets"
+                                + " {orders-0=OffsetAndMetadata{offset=143, leaderEpoch=0, metadata=''}}",
+                        "broker 2 truncated orders-0 from 661 to 143 at 38.9 s, when it became follower in epoch 1",
                         "consumer 27 read value 36909 at offset 143");
     }
 
@@ -120,7 +125,7 @@ class OneStoryTest {
                     .allMatch(count -> count >= lost, "no part of the loss is stated as the whole");
         }
         assertThat(explained).startsWith(texts.get(0).lines().findFirst().orElseThrow());
-        assertThat(explanation.story()).hasSizeLessThanOrEqualTo(8);
+        assertThat(explanation.story()).hasSizeLessThanOrEqualTo(16);
         requireSameTimes(explanation.timeline(), explained);
         return explained;
     }

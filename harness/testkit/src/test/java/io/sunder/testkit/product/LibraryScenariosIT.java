@@ -195,7 +195,7 @@ class LibraryScenariosIT {
         assertThat(run.verdict().count(AnomalyKind.LOST_WRITE)).isZero();
         assertThat(run.verdict().count(AnomalyKind.VANISHED_READ)).isZero();
         assertThat(run.verdict().reasons().get(0))
-                .matches("broker 1 .*, although ISR member 2 lacked .*; the leader had missed epoch 1 .*");
+                .matches(".*broker 1 .*, although ISR member 2 lacked .*; the leader had missed epoch 1 .*");
         assertThat(Baseline.kafka()
                         .classify(
                                 run.violations(), scenario.name(), run.verdict().provenance()))

@@ -190,7 +190,9 @@ public final class GroupOrder {
                     + ")";
         }
         String explanation = text;
-        return partition.anomaly(kind, ruling, move.to(), row, () -> explanation, move.fromEvent(), move.event());
+        return partition
+                .anomaly(kind, ruling, move.to(), row, () -> explanation, move.fromEvent(), move.event())
+                .ofClient(partition.clients().consumer(move.process()));
     }
 
     /** Checks the offsets that the group skipped, from {@code from} to the end of the move. */

@@ -204,7 +204,7 @@ final class OffsetConflicts {
                                 + records.offset(row) + " (" + partition.at(first) + ") and "
                                 + records.offset(second.copy())
                                 + " ("
-                                + partition.at(second.event()) + ")",
+                                + partition.at(second.event()) + ")" + describeSend(row),
                         records.invoked(row),
                         acknowledged(row),
                         records.firstRead(row),
@@ -213,6 +213,21 @@ final class OffsetConflicts {
                         records.invoked(row) == Records.NONE ? first : records.invoked(row),
                         records.completed(row) == Records.NONE ? second.event() : records.completed(row))
                 .consequenceIf(consequence));
+    }
+
+    /** Says who sent a duplicated value, and which of its copies was acknowledged. */
+    private String describeSend(int row) {
+        if (!records.sent(row)) {
+            return "";
+        }
+        String outcome = records.occurrences(row)
+                .intStream()
+                .filter(records::ackedWithOffset)
+                .mapToObj(copy -> "offset " + records.offset(copy) + " was acknowledged")
+                .findFirst()
+                .orElse("received no offset");
+        return "; " + partition.clients().producer(records.process(row)) + " sent it once ("
+                + partition.at(records.invoked(row)) + "), and " + outcome;
     }
 
     /** Of any two copies, one must have been removed. */

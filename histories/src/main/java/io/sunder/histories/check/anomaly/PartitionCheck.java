@@ -66,6 +66,7 @@ public final class PartitionCheck {
     public static final class Scope {
         private final HistoryIndex history;
         private final ShareFetches shareFetches;
+        private final ServedReads servedReads;
         private final List<ReportedRecords> reportedRecords;
         private final Queue<MissingRecord> missing = new ConcurrentLinkedQueue<>();
         private final Queue<MissingRecord> lost = new ConcurrentLinkedQueue<>();
@@ -74,6 +75,7 @@ public final class PartitionCheck {
         public Scope(HistoryIndex history, TraceFile trace) {
             this.history = history;
             this.shareFetches = new ShareFetches(trace);
+            this.servedReads = new ServedReads(trace);
             this.reportedRecords = Stream.generate(ReportedRecords::new)
                     .limit(history.partitionCount())
                     .toList();
@@ -147,6 +149,14 @@ public final class PartitionCheck {
 
     public PartitionEvidence evidence() {
         return evidence;
+    }
+
+    /** Returns a text such as {@code " from broker 3"} for a poll, or an empty one if the trace does not say. */
+    String servedBy(long process, long offset, long pollEvent) {
+        return scope.servedReads
+                .broker(clients().consumer(process), name(), offset, pollEvent)
+                .map(broker -> " from broker " + broker)
+                .orElse("");
     }
 
     public PartitionRules rules() {

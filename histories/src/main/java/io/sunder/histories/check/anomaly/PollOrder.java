@@ -223,7 +223,7 @@ public final class PollOrder {
         }
         String text = partition.clients().consumer(read.process())
                 + (read.inherited() ? " resumed after its group had read offset " : " read offset ") + read.lastOffset()
-                + " of " + partition.name()
+                + " of " + partition.name() + partition.servedBy(read.process(), read.lastOffset(), read.lastEvent())
                 + " (" + partition.at(read.lastEvent()) + ") and then found the log truncated"
                 + (located ? " to offset " + read.divergentOffset() : "") + " (" + partition.at(read.event()) + ")";
         long offset = located ? read.divergentOffset() : read.lastOffset();
@@ -243,16 +243,20 @@ public final class PollOrder {
                         () -> text,
                         read.lastEvent(),
                         read.event())
-                .upTo(Math.max(offset, read.lastOffset())));
+                .upTo(Math.max(offset, read.lastOffset()))
+                .ofClient(partition.clients().consumer(read.process())));
     }
 
     private Anomaly regression(
             AnomalyKind kind, Judgement ruling, PartitionIndex.PollRegression step, String first, String then) {
         String text = partition.clients().consumer(step.process()) + " read offset " + step.previousOffset() + " of "
-                + partition.name() + first + " and then offset " + step.offset() + then + " ("
+                + partition.name() + partition.servedBy(step.process(), step.previousOffset(), step.previousEvent())
+                + first + " and then offset " + step.offset()
+                + partition.servedBy(step.process(), step.offset(), step.event()) + then + " ("
                 + partition.at(step.event()) + ")";
         return partition
                 .anomaly(kind, ruling, step.offset(), step.row(), () -> text, step.previousEvent(), step.event())
-                .upTo(step.previousOffset());
+                .upTo(step.previousOffset())
+                .ofClient(partition.clients().consumer(step.process()));
     }
 }

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param ruling what the contract says about it
  * @param mark how it relates to other evidence
  * @param place a partition such as {@code orders-0}, or a node such as {@code broker-2}
+ * @param client the name of the reader that went back, if one did
  * @param offsets the affected offsets, if they are known
  * @param value the affected record, if there is one
  * @param events the indexes of the events that prove it, ascending
@@ -35,6 +36,7 @@ public record Anomaly(
         Judgement ruling,
         Mark mark,
         String place,
+        Optional<String> client,
         Optional<OffsetRange> offsets,
         Optional<Value> value,
         List<Long> events,
@@ -84,6 +86,7 @@ public record Anomaly(
                 place,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 List.of(Arrays.copyOf(events, count)),
                 Optional.empty(),
                 Optional.empty(),
@@ -109,20 +112,20 @@ public record Anomaly(
     /** Returns a copy that follows from another anomaly if the condition holds. It still breaks its guarantee. */
     public Anomaly consequenceIf(boolean condition) {
         Mark marked = new Mark(condition, mark.unproven);
-        return new Anomaly(kind, ruling, marked, place, offsets, value, events, window, step, extent, text);
+        return new Anomaly(kind, ruling, marked, place, client, offsets, value, events, window, step, extent, text);
     }
 
     /** Returns a copy of a loss that is unproven if the condition holds. The default requirements then allow it. */
     public Anomaly unprovenIf(boolean condition) {
         Mark marked = new Mark(mark.consequence, condition);
-        return new Anomaly(kind, ruling, marked, place, offsets, value, events, window, step, extent, text);
+        return new Anomaly(kind, ruling, marked, place, client, offsets, value, events, window, step, extent, text);
     }
 
     /** Returns a copy that concerns a range of offsets, inclusive; none if the first is negative. */
     public Anomaly at(long firstOffset, long lastOffset) {
         Optional<OffsetRange> range =
                 firstOffset < 0 ? Optional.empty() : Optional.of(new OffsetRange(firstOffset, lastOffset));
-        return new Anomaly(kind, ruling, mark, place, range, value, events, window, step, extent, text);
+        return new Anomaly(kind, ruling, mark, place, client, range, value, events, window, step, extent, text);
     }
 
     /** Returns a copy whose offsets reach to the given one, inclusive. */
@@ -130,19 +133,25 @@ public record Anomaly(
         return offsets.map(range -> at(range.first(), lastOffset)).orElse(this);
     }
 
+    /** Returns a copy that names the reader that went back. */
+    public Anomaly ofClient(String name) {
+        return new Anomaly(
+                kind, ruling, mark, place, Optional.of(name), offsets, value, events, window, step, extent, text);
+    }
+
     public Anomaly withValue(Optional<Value> affected) {
-        return new Anomaly(kind, ruling, mark, place, offsets, affected, events, window, step, extent, text);
+        return new Anomaly(kind, ruling, mark, place, client, offsets, affected, events, window, step, extent, text);
     }
 
     /** Returns a copy that shows the faults and elections near a range of events. */
     public Anomaly withContext(long fromEvent, long toEvent) {
         Optional<Window> near = Optional.of(new Window(fromEvent, toEvent));
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, near, step, extent, text);
+        return new Anomaly(kind, ruling, mark, place, client, offsets, value, events, near, step, extent, text);
     }
 
     public Anomaly withStep(FaultyStep faulty) {
         Optional<FaultyStep> known = Optional.of(faulty);
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, known, extent, text);
+        return new Anomaly(kind, ruling, mark, place, client, offsets, value, events, window, known, extent, text);
     }
 
     /** Returns a copy whose faulty step has a mechanism, and whose text ends with a clause about it. */
@@ -150,12 +159,14 @@ public record Anomaly(
         Optional<FaultyStep> explained = step.map(faulty ->
                 new FaultyStep(faulty.sequence(), faulty.timeNanos(), faulty.messages(), Optional.of(mechanism)));
         Supplier<String> longer = () -> text.get() + clause;
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, explained, extent, longer);
+        return new Anomaly(
+                kind, ruling, mark, place, client, offsets, value, events, window, explained, extent, longer);
     }
 
     /** Returns a copy that is listed by itself, with its own extent. */
     public Anomaly withExtent(Extent own) {
-        return new Anomaly(kind, ruling, mark, place, offsets, value, events, window, step, Optional.of(own), text);
+        return new Anomaly(
+                kind, ruling, mark, place, client, offsets, value, events, window, step, Optional.of(own), text);
     }
 
     /** Returns a copy that is listed by itself, as one anomaly at a time in nanoseconds. */

@@ -2,6 +2,7 @@ package io.sunder.histories.check.finding;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
+import io.sunder.histories.check.rule.Excuse;
 import io.sunder.histories.check.rule.Excuse.Permission;
 import io.sunder.histories.check.rule.Ruling;
 import io.sunder.histories.check.timeline.Election;
@@ -10,12 +11,14 @@ import io.sunder.histories.check.timeline.PartitionTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
+import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.Extent.Cause;
 import io.sunder.histories.verdict.Extent.OffsetRange;
+import io.sunder.histories.verdict.Extent.ReplacedLeader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -61,7 +65,8 @@ public final class AnomalyLocations {
                 anomaly.value().map(Anomaly.Value::id).orElse(OptionalLong.empty()),
                 events.isEmpty() ? 0 : events.get(0),
                 events.isEmpty() ? 0 : events.get(events.size() - 1),
-                anomaly.ruling().permission()));
+                anomaly.ruling().permission(),
+                anomaly.client()));
     }
 
     public AnomalyKind kind() {
@@ -95,6 +100,7 @@ public final class AnomalyLocations {
      * @param firstEvent index of the first event that proves the finding
      * @param lastEvent index of the last one
      * @param permission what permits the finding, if anything does
+     * @param client the name of the reader that went back, if one did
      */
     public record FindingPlace(
             long offset,
@@ -102,7 +108,8 @@ public final class AnomalyLocations {
             OptionalLong value,
             long firstEvent,
             long lastEvent,
-            Optional<Permission> permission) {}
+            Optional<Permission> permission,
+            Optional<String> client) {}
 
     /** Returns the place of each finding. */
     public Stream<FindingPlace> places() {
@@ -154,7 +161,9 @@ public final class AnomalyLocations {
                 history.partition(history.partitionIds().id(partition)).records();
         Causes causes = new Causes(
                 history.cluster().partition(partition),
-                kind.canResultFromTruncation() ? history.cluster().replicas() : new ReplicaTimeline());
+                kind.canResultFromTruncation() || kind == AnomalyKind.NONMONOTONIC_POLL
+                        ? history.cluster().replicas()
+                        : new ReplicaTimeline());
         Map<Optional<Cause>, List<FindingPlace>> byCause = new LinkedHashMap<>();
         for (FindingPlace place : places) {
             long writtenEvent = writtenEvent(place, records);
@@ -188,8 +197,23 @@ public final class AnomalyLocations {
                             .stream())
                     .filter(cause -> mayHaveLaterCause() || cause.timeNanos() <= detectedNanos)
                     .toList();
-            extents.add(
-                    new Extent(partition, same.size(), ranges, written.getMin(), written.getMax(), detectedNanos, all));
+            List<String> clients = same.stream()
+                    .flatMap(place -> place.client.stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            Optional<ReplacedLeader> replaced = decisive.filter(cause -> kind.isLoss())
+                    .flatMap(cause -> causes.replacedLeader(cause, same, records, times));
+            extents.add(new Extent(
+                    partition,
+                    same.size(),
+                    ranges,
+                    written.getMin(),
+                    written.getMax(),
+                    detectedNanos,
+                    all,
+                    clients,
+                    replaced));
         });
         extents.sort(Comparator.comparingLong(Extent::fromNanos));
         return extents;
@@ -197,7 +221,7 @@ public final class AnomalyLocations {
 
     /** The last copy of a lost record may be truncated after the loss is detected. A regression has no later cause. */
     private boolean mayHaveLaterCause() {
-        return kind != AnomalyKind.HIGH_WATERMARK_REGRESSION && kind != AnomalyKind.END_OFFSET_REGRESSION;
+        return kind != AnomalyKind.HIGH_WATERMARK_REGRESSION && kind.guarantee() != Guarantee.MONOTONIC_READS;
     }
 
     /**
@@ -239,7 +263,9 @@ public final class AnomalyLocations {
                 long writtenNanos,
                 long detectedNanos) {
             Optional<Election> excusing = permission.flatMap(Permission::decidedBy);
-            if (offset < 0 || (permission.isPresent() && excusing.isEmpty())) {
+            boolean elsewhere = permission.orElse(null) instanceof Excuse.Truncated truncated
+                    && !truncated.partition().equals(leaders.name());
+            if (offset < 0 || elsewhere || (permission.isPresent() && excusing.isEmpty())) {
                 return Optional.empty();
             }
 
@@ -264,6 +290,34 @@ public final class AnomalyLocations {
         private static boolean isStartOf(ReplicaReport start, Election election) {
             return start.broker() == election.to()
                     && start.epoch() == election.after().epoch();
+        }
+
+        /** Returns the leader whose acknowledgements of some lost records followed the election that replaced it. */
+        Optional<ReplacedLeader> replacedLeader(
+                Cause cause, List<FindingPlace> lost, Records records, EventTimes times) {
+            Optional<Election> replacing = leaders.leaderChanges().stream()
+                    .filter(election -> !election.afterMissedEpochs()
+                            && elections.entrySet().stream()
+                                    .anyMatch(start ->
+                                            start.getValue().equals(cause) && isStartOf(start.getKey(), election)))
+                    .findFirst();
+            return replacing.flatMap(election -> {
+                long learnedEvent = leaders.learnedBy(election.from(), election);
+                int[] late = lost.stream()
+                        .flatMapToLong(place -> place.value.stream())
+                        .mapToInt(records::rowOf)
+                        .filter(row -> row != Records.NONE && records.ackedWithOffset(row))
+                        .filter(row -> records.invoked(row) < learnedEvent
+                                && times.describedNanos(records.completed(row)) > cause.timeNanos())
+                        .toArray();
+                boolean proven = IntStream.of(late)
+                        .anyMatch(row -> times.describedNanos(records.invoked(row)) > cause.timeNanos());
+                return IntStream.of(late)
+                        .mapToObj(records::completed)
+                        .max(Comparator.naturalOrder())
+                        .map(last ->
+                                new ReplacedLeader(election.from(), late.length, times.describedNanos(last), proven));
+            });
         }
 
         /** Returns whether the leader that an election deposed may still have accepted a record at an event. */

@@ -68,6 +68,12 @@ public final class EventTimes {
         return base + (long) (share * Math.min(MAX_SAMPLE_INTERVAL_NANOS, times.getLong(found + 1) - base));
     }
 
+    /** Returns the time that {@link #describe} gives for an event, in nanoseconds since start. */
+    public long describedNanos(long event) {
+        int found = floor(firstOfMillisecond, event);
+        return found < 0 || found == MAX_MILLISECONDS - 1 ? time(event) : milliseconds.getLong(found) * NANOS_PER_MILLI;
+    }
+
     /** Returns a lower bound of the time of an event, in nanoseconds since start. */
     public long earliestNanos(long index) {
         return indexes.isEmpty() ? 0 : times.getLong(Math.max(0, floor(indexes, index)));
@@ -100,10 +106,7 @@ public final class EventTimes {
 
     /** Describes an event, for example {@code event 40 at 3.204 s}. Late in a long history, it is {@code at about}. */
     public String describe(long event) {
-        int found = floor(firstOfMillisecond, event);
-        if (found < 0 || found == MAX_MILLISECONDS - 1) {
-            return "event " + event + (found < 0 ? " at " : " at about ") + seconds(time(event));
-        }
-        return "event " + event + " at " + seconds(milliseconds.getLong(found) * NANOS_PER_MILLI);
+        boolean exact = floor(firstOfMillisecond, event) != MAX_MILLISECONDS - 1;
+        return "event " + event + (exact ? " at " : " at about ") + seconds(describedNanos(event));
     }
 }

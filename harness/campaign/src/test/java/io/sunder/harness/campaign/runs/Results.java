@@ -29,6 +29,7 @@ public final class Results {
         RunResult run = new RunResult(
                 RunDirectory.of(Path.of("")),
                 HistoryCheck.check(HistorySource.of(history).requiring(Requirements.CONTRACT)),
+                List.of(),
                 List.of());
         return RunSummary.of(new RunKey(scenario, seed), ExpectedVerdict.VALID, run)
                 .withRunPath("");

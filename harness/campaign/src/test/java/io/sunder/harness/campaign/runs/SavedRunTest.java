@@ -73,6 +73,7 @@ class SavedRunTest {
         RunResult vanished = new RunResult(
                 RunDirectory.of(first),
                 HistoryCheck.check(Path.of("../../histories/examples/vanished-read.jsonl")),
+                List.of(),
                 List.of());
 
         assertEquals(List.of(durability), run.select(List.of()));

@@ -2,14 +2,19 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.StandardOutput;
+import io.sunder.harness.diagnosis.StallErrors;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
+import io.sunder.histories.check.TraceBinding;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.explain.Explainer;
 import io.sunder.histories.explain.Explainer.NoSuchRecordException;
 import io.sunder.histories.explain.Explainer.Query;
 import io.sunder.histories.explain.Explanation;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.trace.TraceFile;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,8 +112,12 @@ public final class ExplainCommand implements Callable<Integer> {
         Query query = UsageException.wrapInvalid(this::query);
         HistorySource history = inputs.resolveOne(names).inFile();
         try {
-            Explanation explanation =
-                    Explainer.explain(history.file().orElseThrow(), history.requirements(), query, messages());
+            Path file = history.file().orElseThrow();
+            HistoryIndex index = HistoryIndex.of(HistorySource.of(file).requiring(history.requirements()));
+            Explanation found = Explainer.explain(file, index, query, messages());
+            TraceFile trace = TraceBinding.bind(TraceFile.of(file), index);
+            Optional<Path> run = Optional.ofNullable(file.toAbsolutePath().getParent());
+            Explanation explanation = found.withErrors(StallErrors.of(found.verdict(), index, trace, run));
             if (json) {
                 System.out.println(explanation.toJson());
             } else {

@@ -35,7 +35,8 @@ class DiagnosisTest {
 
     /** Diagnoses a run under the shipped baseline, with these unknown reasons. */
     private static Diagnosis diagnose(RunResult run, UnknownReason.Kind... kinds) {
-        RunResult changed = new RunResult(run.directory(), withUnknown(run.verdict(), kinds), run.violations());
+        RunResult changed =
+                new RunResult(run.directory(), withUnknown(run.verdict(), kinds), run.violations(), List.of());
         return Diagnosis.of(new RunKey("hunt", 1), changed, Baseline.kafka(), UnaryOperator.identity());
     }
 
