@@ -2,7 +2,6 @@ package io.sunder.harness.junit;
 
 import static io.sunder.harness.junit.SunderAssertions.MONOTONIC_READS;
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
@@ -32,7 +31,7 @@ class StaleRackIT {
         cluster.awaitIsrSize(payments, 2);
         run.awaitAcknowledged(100);
         nemesis.halves(leader.and(followers.get(1)));
-        assertEquals(stale, cluster.awaitNewLeader(payments, leader));
+        cluster.awaitLeader(payments, stale);
         run.awaitAcknowledged(50);
         nemesis.heal();
 

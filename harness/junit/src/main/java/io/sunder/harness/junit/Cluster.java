@@ -103,6 +103,11 @@ public final class Cluster {
                 .orElseThrow();
     }
 
+    /** Waits until a given broker leads a partition, whichever others lead it first. */
+    public void awaitLeader(Partition partition, Broker wanted) {
+        await("the election of " + wanted, partition, now -> now.leader().equals(Optional.of(wanted)));
+    }
+
     /** Waits until another broker than {@code old} leads a partition, and returns it. */
     public Broker awaitNewLeader(Partition partition, Broker old) {
         Predicate<PartitionView> replaced =
