@@ -259,7 +259,7 @@ final class ReplayCommand implements Callable<Integer> {
         private List<NameValue> properties = new ArrayList<>();
 
         @Mixin
-        private TrustOption trust = new TrustOption();
+        TrustOption trust = new TrustOption();
 
         @Mixin
         RuntimeOptions runtime = new RuntimeOptions();

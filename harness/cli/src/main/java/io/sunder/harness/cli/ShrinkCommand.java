@@ -11,6 +11,7 @@ import io.sunder.harness.campaign.shrink.ShrinkReport;
 import io.sunder.harness.campaign.shrink.ShrinkResult;
 import io.sunder.harness.campaign.shrink.ShrinkResult.Decision;
 import io.sunder.harness.campaign.shrink.ShrinkTask;
+import io.sunder.harness.campaign.shrink.WrittenScenario;
 import io.sunder.harness.cli.ReplayCommand.ReplayOptions;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.GracefulShutdown;
@@ -27,6 +28,7 @@ import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,9 +41,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "shrink",
         description = {
-            "Finds the smallest scenario that reproduces the anomaly of a run.",
-            "It removes faults, clients, partitions, operations and non-default settings, and shortens the run. It writes",
-            "a scenario file, a short history and a summary. Repeat the command to resume.",
+            "Finds out which faults and settings the anomaly of a run needs.",
+            "It answers needed, not needed or not tried for each, and writes your scenario file without those that are",
+            "not needed. In a generated scenario, it also reduces the load. Repeat the command to resume.",
             ""
         },
         footer = {
@@ -52,9 +54,9 @@ import picocli.CommandLine.Option;
             "",
             "RUN is a run directory, or its name in the store. A smaller scenario is kept if its rate is not lower than",
             "the original's (Fisher's exact test, one-sided, level 0.5). In simulation, it is kept if it shows the",
-            "anomaly, and the result is a scenario with a seed that replays exactly. A run on real nodes is shrunk in",
-            "simulation if it shows its anomaly there, and the result is then confirmed on real nodes.",
-            "Exit code: 0 the scenario is minimal; 2 the budget was used up, the command was stopped, or the anomaly was",
+            "anomaly, and the result is a scenario with a seed that replays exactly. Without --runtime, the search is",
+            "simulated if that shows the anomaly, and its result is the smallest scenario that also fails on real nodes.",
+            "Exit code: 0 the search is complete; 2 the budget was used up, the command was stopped, or the anomaly was",
             "           not reproduced; 254 no such run, or the run has no anomaly; 255 harness error."
         })
 final class ShrinkCommand implements Callable<Integer> {
@@ -90,16 +92,17 @@ final class ShrinkCommand implements Callable<Integer> {
         ShrinkDirectory directory = new ShrinkDirectory(folder.orElseGet(() -> defaultFolder(task)));
         try (Console console = verbosity.open();
                 GracefulShutdown shutdown = new GracefulShutdown()) {
-            console.print("shrink    " + task.run().directory());
-            console.print("          minimizing for " + task.anomaly().json());
+            console.print("shrink    " + NextCommands.relative(task.run().directory()) + ", for "
+                    + task.anomaly().json());
             if (!budget.isZero()) {
                 options.prepare(task.run(), console);
             }
             ParallelRunner runner = new ParallelRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
-            Optional<ShrinkTask> simulated = !task.run().runtime().replaysExactly()
-                            && options.runtime.choice().runtime().isEmpty()
-                            && (fresh.enabled || !task.hasStartedIn(directory))
+            ShrinkListener progress = new ShrinkProgress(console);
+            boolean isReal = task.run().runtime().hasRealNodes();
+            boolean isChosen = options.runtime.choice().runtime().isPresent();
+            Optional<ShrinkTask> simulated = isReal && !isChosen && (fresh.enabled || !task.hasStartedIn(directory))
                     ? task.inSimulation(console::progress)
                     : Optional.empty();
             if (simulated.isPresent()) {
@@ -107,68 +110,57 @@ final class ShrinkCommand implements Callable<Integer> {
                 simulated.get().run().runtime().prepare(console);
                 console.progress("starting the first run");
                 ShrinkReport report =
-                        simulated.get().shrink(runner, directory, fresh.enabled, time, new ShrinkProgress(console));
-                if (report.history().isPresent()) {
-                    console.progress("confirming the result on real nodes");
-                    Proportion rate = task.confirm(report.result().smallest().orElseThrow(), runner, directory);
-                    return conclude(
-                            task.withConfirmation(report, rate, directory), directory, Optional.of(rate), console);
-                }
-                if (runner.isStopped()) {
-                    return conclude(report, directory, Optional.empty(), console);
+                        simulated.get().shrink(runner, List.of(task.run()), directory, fresh.enabled, time, progress);
+                if (report.history().isPresent() || runner.isStopped()) {
+                    return conclude(report, true, directory, console);
                 }
                 console.print("          not shown in simulation; searching on real nodes");
             }
+            List<SavedRun> real = isReal || isChosen ? List.of() : onRealNodes(task.run(), console);
             console.progress("starting the first run");
             boolean anew = fresh.enabled || simulated.isPresent();
-            return conclude(
-                    task.shrink(runner, directory, anew, time, new ShrinkProgress(console)),
-                    directory,
-                    Optional.empty(),
-                    console);
+            return conclude(task.shrink(runner, real, directory, anew, time, progress), isReal, directory, console);
         }
     }
 
-    /**
-     * Prints the result, and returns the exit code. {@code onRealNodes} is how often a simulated result showed there.
-     */
-    private static int conclude(
-            ShrinkReport report, ShrinkDirectory directory, Optional<Proportion> onRealNodes, Console console) {
-        console.print("");
-        console.print(report.summary());
-        report.history().ifPresent(history -> console.print("history    " + history));
-        Optional<String> unfinished = onRealNodes
-                .filter(rate -> rate.hits() == 0)
-                .map(
-                        rate ->
-                                "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
-                .or(report.result()::unfinished);
-        TerminalSummary summary = summary(report, unfinished, directory);
-        onRealNodes.ifPresent(rate -> summary.add(
-                Rank.ESSENTIAL, "evidence", "shown in " + rate.hits() + " of " + rate.runs() + " runs on real nodes"));
-        console.conclude(summary);
-        return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
+    /** Returns a simulated run on each real runtime that this machine has, containers first. */
+    private static List<SavedRun> onRealNodes(SavedRun run, Console console) {
+        return Runtimes.all().stream()
+                .filter(runtime -> runtime.hasRealNodes()
+                        && runtime.whyUnavailable(console::progress).isEmpty())
+                .sorted(Comparator.comparing(runtime -> !runtime.mayUseImages()))
+                .map(run::on)
+                .toList();
     }
 
-    private static TerminalSummary summary(
-            ShrinkReport report, Optional<String> unfinished, ShrinkDirectory directory) {
+    /** Prints the result, and returns the exit code. A run on real nodes needs a result that fails on them. */
+    private static int conclude(ShrinkReport report, boolean isReal, ShrinkDirectory directory, Console console) {
+        console.print("");
+        console.print(report.summary());
         ShrinkResult result = report.result();
+        Optional<String> unfinished = result.unfinished()
+                .or(() -> isReal && !report.confirmed()
+                        ? Optional.of(
+                                "the simulated result is not confirmed; with --runtime and --fresh, the search stays on real nodes")
+                        : Optional.empty());
         TerminalSummary summary = unfinished
                 .map(reason -> new TerminalSummary(Colour.YELLOW, "UNFINISHED", reason))
                 .orElseGet(() -> new TerminalSummary(
                         Colour.GREEN,
-                        "MINIMAL",
-                        "no smaller scenario shows " + report.task().anomaly().json()));
-        report.describeSmallest().ifPresent(text -> summary.add(Rank.ESSENTIAL, "scenario", text));
+                        "SHRUNK",
+                        "the smallest scenario that was found for "
+                                + report.task().anomaly().json()));
         if (result.smallest().isEmpty()
                 || (result.unfinished().isPresent() && report.history().isPresent())) {
             summary.add(Rank.ESSENTIAL, "resume", "run the command again");
         }
-        if (report.history().isPresent()) {
-            summary.addPath("report", NextCommands.relative(directory.summary()));
-            summary.addNext(report.command(), "run it");
-        }
-        return summary;
+        report.history()
+                .ifPresent(history -> summary.add(Rank.ESSENTIAL, "evidence", report.evidence())
+                        .addPath("history", NextCommands.relative(history))
+                        .addPath("report", NextCommands.relative(directory.summary()))
+                        .addNext(report.command(), "run it"));
+        console.conclude(summary);
+        return unfinished.isEmpty() ? ExitCode.VALID : ExitCode.UNKNOWN;
     }
 
     /** The run may have been downloaded, so its author must not be able to redirect the results. */
@@ -194,7 +186,9 @@ final class ShrinkCommand implements Callable<Integer> {
         int jobs = Runtimes.findForExactReplay()
                 .map(runtime -> runtime.parallelism().orElse(1))
                 .orElse(1);
-        return new ShrinkTask(saved, anomalies.get(0), options.exact, times, jobs);
+        Optional<WrittenScenario> written =
+                options.exact ? Optional.empty() : WrittenScenario.of(saved, options.trust.policy());
+        return new ShrinkTask(saved, written, anomalies.get(0), options.exact, times, jobs);
     }
 
     private record ShrinkProgress(Console console) implements ShrinkListener {
@@ -214,7 +208,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
         @Override
         public void decided(Decision decision) {
-            console.print(ShrinkReport.row(decision));
+            console.detail(ShrinkReport.row(decision));
         }
     }
 }

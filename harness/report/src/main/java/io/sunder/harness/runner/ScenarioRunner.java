@@ -124,6 +124,7 @@ public final class ScenarioRunner {
 
     private void saveScenario(RunDirectory directory) {
         Seal.ofThisUser().write(directory.scenario(), written.scenarioFile());
+        written.writtenFile().ifPresent(text -> RunDirectory.write(directory.written(), text));
     }
 
     RunContext context(RunDirectory directory) {

@@ -35,6 +35,7 @@ final class CandidateEvaluator {
     private static final int DIGEST_BYTES = 8;
 
     private final Rerun rerun;
+    private final String keyPrefix;
     private final ResultFile file;
     private final TimeBudget budget;
     private final ShrinkListener listener;
@@ -68,7 +69,15 @@ final class CandidateEvaluator {
         }
     }
 
-    CandidateEvaluator(Rerun rerun, Symptom symptom, ResultFile file, TimeBudget budget, ShrinkListener listener) {
+    /** Creates an evaluator. Those that share a file, but run on different runtimes, differ in {@code keyPrefix}. */
+    CandidateEvaluator(
+            Rerun rerun,
+            String keyPrefix,
+            Symptom symptom,
+            ResultFile file,
+            TimeBudget budget,
+            ShrinkListener listener) {
+        this.keyPrefix = keyPrefix;
         this.rerun = rerun;
         this.symptom = symptom;
         this.file = file;
@@ -201,11 +210,11 @@ final class CandidateEvaluator {
     }
 
     /** Identifies a candidate by a digest of its text, in which every value is written out. */
-    private static RunKey key(Scenario candidate) {
+    private RunKey key(Scenario candidate) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(ScenarioWriter.text(candidate).getBytes(StandardCharsets.UTF_8));
-            return new RunKey(HexFormat.of().formatHex(digest, 0, DIGEST_BYTES), candidate.seed());
+            return new RunKey(keyPrefix + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES), candidate.seed());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

@@ -6,6 +6,7 @@ import io.sunder.workloads.workload.Setting;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reductions of the number of clients and operations. */
 final class LoadReductions {
@@ -25,6 +26,31 @@ final class LoadReductions {
                 workload(TxnWorkload.TRANSACTORS, 1),
                 workload(TxnWorkload.SENDS, 1),
                 new Reduction("rate", LoadReductions::rate));
+    }
+
+    /** Returns whether a scenario has more nodes or partitions than another, or more load of the same workload. */
+    static boolean isLarger(Scenario one, Scenario other) {
+        if (one.cluster().brokers() > other.cluster().brokers()
+                || one.partitions().size() > other.partitions().size()) {
+            return true;
+        }
+        return one.workload().kind().equals(other.workload().kind())
+                && Stream.of(
+                                Workload.PRODUCERS,
+                                Workload.IN_FLIGHT,
+                                Workload.CONSUMERS,
+                                Workload.END_OFFSET_READERS,
+                                Workload.RATE,
+                                TxnWorkload.TRANSACTORS,
+                                TxnWorkload.SENDS)
+                        .filter(one.workload()::has)
+                        .anyMatch(setting -> amount(one, setting) > amount(other, setting));
+    }
+
+    private static int amount(Scenario scenario, Setting<Integer> setting) {
+        int value = scenario.workload().get(setting);
+        boolean isLimit = setting.equals(Workload.IN_FLIGHT) || setting.equals(Workload.RATE);
+        return isLimit && value == 0 ? Integer.MAX_VALUE : value;
     }
 
     private static List<Scenario> inFlight(Scenario scenario) {

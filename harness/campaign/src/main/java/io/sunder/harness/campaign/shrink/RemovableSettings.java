@@ -55,15 +55,6 @@ final class RemovableSettings {
         addClients(scenario.workload(), cluster.defaults());
     }
 
-    /**
-     * Returns whether settings can be removed without causing a false violation. With an assumed setting or a limit on
-     * outages, the checks would still demand what a removed setting provided.
-     */
-    static boolean canBeRemoved(Scenario scenario) {
-        return scenario.requirements().assumed().isEmpty()
-                && scenario.limits().maxUnavailable().isEmpty();
-    }
-
     /** Returns each setting as the change that adds it to a scenario. Related settings are next to each other. */
     List<UnaryOperator<Scenario>> all() {
         return List.copyOf(settings);

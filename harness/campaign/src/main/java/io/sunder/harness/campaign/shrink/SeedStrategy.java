@@ -101,7 +101,7 @@ final class SeedStrategy implements ShrinkStrategy {
         Optional<RunSummary> hit = results.stream().skip(misses).findFirst();
         int hits = hit.isPresent() ? 1 : 0;
         RunSample sample = new RunSample(
-                new Proportion(hits, misses + hits),
+                new Proportion(hits, failedCandidates > 0 ? 0 : misses + hits),
                 results.stream().mapToDouble(RunSummary::seconds).sum(),
                 hit,
                 0,

@@ -33,7 +33,6 @@ public final class ShrinkDirectory {
     private static final String SCENARIO = "scenario.yaml";
     private static final String SUMMARY = "summary.md";
     private static final String HISTORY = "history.jsonl";
-    private static final int MAX_NAME_LENGTH = 90;
 
     private final Path path;
 
@@ -87,18 +86,22 @@ public final class ShrinkDirectory {
                 "Choose another directory with --folder, or start again with --fresh");
     }
 
-    /** Writes the smallest scenario, with the lines of {@code heading} as leading comments. */
-    void writeScenario(Scenario smallest, String heading) {
-        String comments = heading.lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
-        Seal.ofThisUser().write(scenario(), comments + ScenarioWriter.text(renamed(smallest)));
+    void writeScenario(String text) {
+        Seal.ofThisUser().write(scenario(), text);
     }
 
-    /** Returns the smallest scenario with the name that it has in its file. */
-    static Scenario renamed(Scenario smallest) {
-        String name = smallest.name();
-        return name.endsWith("-shrunk") || name.length() > MAX_NAME_LENGTH
-                ? smallest
-                : smallest.withName(name + "-shrunk");
+    /** Returns the file of a generated scenario that fails, with the lines of {@code heading} as leading comments. */
+    public static String text(Scenario generated, String heading) {
+        YamlText file = new YamlText(ScenarioWriter.text(generated));
+        String comments =
+                heading.strip().lines().map(line -> "# " + line + "\n").collect(Collectors.joining());
+        return comments
+                + file.root()
+                        .at(List.of("expect"))
+                        .filter(verdict -> verdict.is("valid"))
+                        .map(file::without)
+                        .orElse(file)
+                        .text();
     }
 
     /**

@@ -25,12 +25,29 @@ import java.util.stream.Collectors;
  *
  * @param command the shell command that runs the smallest scenario
  * @param history a history that shows the anomaly; empty if no scenario was written
+ * @param answers a line for each fault and setting of a written file, and one for its shortened durations
+ * @param evidence where and how often the smallest scenario showed the anomaly
+ * @param confirmed whether it did so on real nodes
  */
-public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command, Optional<Path> history) {
+public record ShrinkReport(
+        ShrinkTask task,
+        ShrinkResult result,
+        String command,
+        Optional<Path> history,
+        List<String> answers,
+        String evidence,
+        boolean confirmed) {
     private static final int MAX_NAMED_FAULTS = 3;
 
-    /** Returns a few lines that compare the original with the smallest scenario. */
+    public ShrinkReport {
+        answers = List.copyOf(answers);
+    }
+
+    /** Returns the answers, or else a few lines that compare the original with the smallest scenario. */
     public String summary() {
+        if (!answers.isEmpty()) {
+            return String.join("\n", answers);
+        }
         String shows = "           shows " + task.anomaly().json() + ": ";
         Scenario measured =
                 result.decisions().stream().findFirst().map(Decision::candidate).orElseGet(task::original);
@@ -50,14 +67,7 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
             SimulationSummary.of(run, true).ifPresent(summary -> lines.addAll(summary.lines()));
             lines.add("its run    " + run);
         });
-        result.unfinished().ifPresent(reason -> lines.add("unfinished " + reason));
         return String.join("\n", lines);
-    }
-
-    /** Returns the size of the smallest scenario and how often it shows the anomaly; empty if there is none yet. */
-    public Optional<String> describeSmallest() {
-        return result.smallest()
-                .map(smallest -> describe(smallest) + "; shown " + task.describe(smallest, result.rate()));
     }
 
     /** Returns the summary and a table of all decisions in Markdown. */
@@ -76,7 +86,10 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                 | decision | step | shown | seconds | scenario |
                 |---|---|---|---|---|
                 """.formatted(
-                        task.anomaly().json(), summary(), command, task.run().directory()));
+                        task.anomaly().json(),
+                        summary() + "\n\n" + evidence,
+                        command,
+                        task.run().directory()));
         for (Decision decision : result.decisions()) {
             String scenario = describe(decision.candidate()).replace("|", "\\|");
             text.append(format("| %s | %s | %d of %d | %.1f | %s |%n", decision, scenario));
@@ -109,9 +122,10 @@ public record ShrinkReport(ShrinkTask task, ShrinkResult result, String command,
                 : "";
         String clients = load.application().isPresent()
                 ? ""
-                : load.get(Workload.PRODUCERS)
-                        + (load.get(Workload.IN_FLIGHT) == 0 ? "" : "x" + load.get(Workload.IN_FLIGHT)) + " producers, "
-                        + load.get(Workload.CONSUMERS) + "+" + load.get(Workload.END_OFFSET_READERS) + " readers, ";
+                : load.get(Workload.PRODUCERS) + " producers, "
+                        + (load.get(Workload.IN_FLIGHT) == 0 ? "" : load.get(Workload.IN_FLIGHT) + " in flight, ")
+                        + load.get(Workload.CONSUMERS) + " consumers, "
+                        + load.get(Workload.END_OFFSET_READERS) + " end-offset readers, ";
         return describe(scenario.faults()) + "; "
                 + DurationText.format(scenario.limits().time()) + "; "
                 + scenario.partitions().size() + (scenario.partitions().size() == 1 ? " partition; " : " partitions; ")

@@ -45,6 +45,29 @@ public record ShrinkResult(
         return new ShrinkResult(originalRate, next.smallest, next.rate, next.run, next.settings, all, next.unfinished);
     }
 
+    /** Returns this result with another scenario that was kept. */
+    ShrinkResult withSmallest(Decision kept) {
+        return new ShrinkResult(
+                originalRate,
+                Optional.of(kept.candidate),
+                kept.rate,
+                Optional.empty(),
+                List.of(),
+                decisions,
+                unfinished);
+    }
+
+    /** Returns this result with a run of its smallest scenario, and the settings of that run. */
+    ShrinkResult withRun(Path shown, List<ChangedSetting> changed) {
+        return new ShrinkResult(originalRate, smallest, rate, Optional.of(shown), changed, decisions, unfinished);
+    }
+
+    /** Returns this result as unfinished. An earlier reason remains. */
+    ShrinkResult unfinishedBecause(String reason) {
+        return new ShrinkResult(
+                originalRate, smallest, rate, run, settings, decisions, unfinished.or(() -> Optional.of(reason)));
+    }
+
     /** Returns one line for each remaining setting, under a heading that says who sets it. */
     public List<String> describeSettings() {
         List<String> lines = new ArrayList<>();

@@ -24,10 +24,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -45,7 +45,7 @@ public final class Shrinker {
     private final RunStore runs;
     private final ShrinkListener listener;
     private final List<Decision> decisions = new ArrayList<>();
-    private final Set<Scenario> rejected = new HashSet<>();
+    private final Map<Scenario, Proportion> rejected = new HashMap<>();
 
     /** The original and the accepted candidates, the smallest first. */
     private final Deque<Evaluation> accepted = new ArrayDeque<>();
@@ -60,7 +60,7 @@ public final class Shrinker {
 
     /** A series of reductions whose result is then confirmed. */
     @FunctionalInterface
-    private interface Phase {
+    interface Phase {
         void run() throws InterruptedException;
     }
 
@@ -74,7 +74,7 @@ public final class Shrinker {
     public Shrinker(
             Rerun rerun, Symptom symptom, int times, Path directory, TimeBudget budget, ShrinkListener listener) {
         this(
-                new CandidateEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                new CandidateEvaluator(rerun, "", symptom, new ResultFile(directory), budget, listener),
                 evaluator -> new RateStrategy(evaluator, times),
                 directory,
                 listener);
@@ -106,7 +106,7 @@ public final class Shrinker {
             TimeBudget budget,
             ShrinkListener listener) {
         return new Shrinker(
-                new CandidateEvaluator(rerun, symptom, new ResultFile(directory), budget, listener),
+                new CandidateEvaluator(rerun, "", symptom, new ResultFile(directory), budget, listener),
                 evaluator -> new SeedStrategy(evaluator, seeds, jobs),
                 directory,
                 listener);
@@ -157,7 +157,8 @@ public final class Shrinker {
         return minimize(original, () -> reduceGreedily(PartitionReductions.all()), this::reduceSettings);
     }
 
-    private ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
+    /** Measures the original, and then runs and confirms each phase. */
+    ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
         try {
             Evaluation measured = strategy.original(original);
             decide("original", measured, true);
@@ -191,7 +192,7 @@ public final class Shrinker {
                 unfinished);
     }
 
-    private Scenario smallest() {
+    Scenario smallest() {
         return accepted.getFirst().scenario();
     }
 
@@ -206,15 +207,33 @@ public final class Shrinker {
     }
 
     /**
-     * Removes all settings at once, or else as many as possible. Other settings permit other behaviour and reach other
-     * bugs, so the finding must be a violation, whose check follows the settings, and it must keep its cause.
+     * Returns why Kafka's settings must stay, if they must. Other settings permit other behaviour, so the finding must
+     * be a violation, and its check must follow the settings.
      */
+    Optional<String> whySettingsStay() {
+        if (!smallest().requirements().assumed().isEmpty()) {
+            return Optional.of("'contract' may rely on it");
+        } else if (smallest().limits().maxUnavailable().isPresent()) {
+            return Optional.of("'max-unavailable' may rely on it");
+        }
+        return lastHit().violations().isEmpty() ? Optional.of("the run has no violation") : Optional.empty();
+    }
+
+    /** Requires of all later candidates that the finding keeps its cause, since other settings reach other bugs. */
+    void requireSameCauses() {
+        evaluator.requireCausesOf(lastHit());
+    }
+
+    private RunSummary lastHit() {
+        return accepted.getFirst().sample().lastHit().orElseThrow();
+    }
+
+    /** Removes all settings at once, or else as many as possible. */
     private void reduceSettings() throws InterruptedException {
-        RunSummary hit = accepted.getFirst().sample().lastHit().orElseThrow();
-        if (hit.violations().isEmpty() || !RemovableSettings.canBeRemoved(smallest())) {
+        if (whySettingsStay().isPresent()) {
             return;
         }
-        evaluator.requireCausesOf(hit);
+        requireSameCauses();
         RemovableSettings settings = new RemovableSettings(smallest());
         if (!tryCandidate("settings", settings.only(List.of()))) {
             DeltaDebugging.minimal(
@@ -245,20 +264,33 @@ public final class Shrinker {
     }
 
     /** Returns whether the candidate was accepted. A candidate that is not a valid scenario file is not run. */
-    private boolean tryCandidate(String step, Scenario candidate) throws InterruptedException {
+    boolean tryCandidate(String step, Scenario candidate) throws InterruptedException {
         Scenario parsed;
         try {
-            parsed = ScenarioFile.parse(
-                    candidate.name(),
-                    ScenarioWriter.textWithSecrets(candidate.withSeed(smallest().seed())));
+            parsed = normalized(candidate.withSeed(smallest().seed()));
         } catch (ScenarioException e) {
             return false;
         }
-        if (parsed.equals(smallest()) || rejected.contains(parsed.withSeed(0))) {
+        if (parsed.equals(smallest()) || rejected.containsKey(parsed.withSeed(0))) {
             return false;
         }
         Evaluation evaluation = strategy.candidate(parsed);
         return decide(step, evaluation, evaluation.good());
+    }
+
+    /** Returns a scenario as it is read from its file, or throws a {@link ScenarioException} if that is invalid. */
+    static Scenario normalized(Scenario scenario) {
+        return ScenarioFile.parse(scenario.name(), ScenarioWriter.textWithSecrets(scenario));
+    }
+
+    /** Returns how often a normalized candidate showed the symptom, if it was run and rejected. */
+    Optional<Proportion> rateOfRejected(Scenario candidate) {
+        return Optional.ofNullable(rejected.get(candidate.withSeed(0)));
+    }
+
+    /** Returns whether a scenario would be accepted, without accepting it. */
+    boolean shows(Scenario scenario) throws InterruptedException {
+        return strategy.candidate(scenario).good();
     }
 
     /**
@@ -284,7 +316,7 @@ public final class Shrinker {
         if (kept) {
             accepted.addFirst(evaluation);
         } else {
-            rejected.add(evaluation.scenario().withSeed(0));
+            rejected.put(evaluation.scenario().withSeed(0), sample.rate());
         }
         Decision decision = new Decision(step, evaluation.scenario(), sample.rate(), sample.seconds(), kept);
         decisions.add(decision);

@@ -57,12 +57,12 @@ class ShrinkDirectoryTest {
     void writesAScenarioThatCanBeRun() throws IOException {
         Scenario scenario = ScenarioFile.parse("s", "name: s\nfaults: [{at: 1s, kill: 1}]");
         directory().open(task("run a"), false);
-        directory().writeScenario(scenario, "shrunk from a\nshows lost-write");
+        directory().writeScenario(ShrinkDirectory.text(scenario, "lost-write\nno settings"));
 
         String text = Files.readString(directory().scenario());
 
-        assertTrue(text.startsWith("# shrunk from a\n# shows lost-write\nname: s-shrunk\n"), text);
-        assertEquals(scenario.withName("s-shrunk"), ScenarioFile.parse("file", text));
+        assertTrue(text.startsWith("# lost-write\n# no settings\nname: s\n") && !text.contains("expect"), text);
+        assertEquals(scenario, ScenarioFile.parse("file", text));
     }
 
     @Test

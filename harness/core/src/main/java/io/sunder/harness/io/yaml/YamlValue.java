@@ -135,6 +135,16 @@ public final class YamlValue {
                 .normalize();
     }
 
+    /** Returns the number of code points in a parsed file before this value. */
+    public int startCodePoint() {
+        return node.getStartMark().orElseThrow().getIndex();
+    }
+
+    /** Returns the number of code points up to the end of this value. A block ends where the next one begins. */
+    public int endCodePoint() {
+        return node.getEndMark().orElseThrow().getIndex();
+    }
+
     /** Returns the file and the line, such as {@code kafka.yaml:12}. */
     public String location() {
         return source

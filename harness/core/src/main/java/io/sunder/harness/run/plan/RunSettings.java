@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -165,18 +166,32 @@ public record RunSettings(
     public String scenarioFile() {
         boolean secrets = !scenario.withoutSecrets().equals(scenario);
         // The paths of an application are relative to the original file, so a copy must name that directory.
-        if (!secrets && scenario.workload().application().isEmpty()) {
-            String masked = COMMENT.matcher(text)
-                    .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
-            if (describesScenario(masked)) {
-                return masked;
-            }
+        if (!secrets && scenario.workload().application().isEmpty() && describesScenario(maskedText())) {
+            return maskedText();
         }
         String comments = text.lines()
                 .takeWhile(line -> line.startsWith("#"))
                 .map(line -> Printable.line(SecretSettings.maskedText(line)) + "\n")
                 .collect(Collectors.joining());
         return comments + ScenarioWriter.text(scenario);
+    }
+
+    /** Returns the original YAML, unless it is the {@link #scenarioFile}, has secrets, or has other faults. */
+    public Optional<String> writtenFile() {
+        try {
+            Scenario written = ScenarioFile.parse("scenario.yaml", maskedText());
+            return Optional.of(maskedText())
+                    .filter(yaml -> written.equals(written.withoutSecrets())
+                            && written.faults().equals(scenario.faults())
+                            && !yaml.equals(scenarioFile()));
+        } catch (ScenarioException e) {
+            return Optional.empty();
+        }
+    }
+
+    private String maskedText() {
+        return COMMENT.matcher(text)
+                .replaceAll(comment -> Matcher.quoteReplacement(SecretSettings.maskedText(comment.group())));
     }
 
     /** Masking can change the meaning of YAML, since a {@code #} may be inside a string. The result is sealed. */

@@ -3,6 +3,7 @@ package io.sunder.harness.runtime.container;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.runtime.ClusterRequest;
@@ -40,6 +41,16 @@ public final class ContainerRuntime implements ClusterRuntime {
                     "--toxiproxy",
                     "names a server on this machine, which containers cannot reach; give its"
                             + " image with --image toxiproxy=IMAGE");
+        }
+    }
+
+    @Override
+    public Optional<String> whyUnavailable(ClusterProgress progress) {
+        try {
+            DockerDaemon.connect();
+            return Optional.empty();
+        } catch (ClusterException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

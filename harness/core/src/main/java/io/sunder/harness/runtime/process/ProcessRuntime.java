@@ -2,6 +2,7 @@ package io.sunder.harness.runtime.process;
 
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.runtime.ClusterRequest;
 import io.sunder.harness.runtime.ClusterRuntime;
@@ -44,6 +45,11 @@ public final class ProcessRuntime implements ClusterRuntime {
     @Override
     public String nodes() {
         return "processes";
+    }
+
+    @Override
+    public Optional<String> whyUnavailable(ClusterProgress progress) {
+        return obstacle();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunSettingsTest {
@@ -47,6 +48,8 @@ class RunSettingsTest {
 
         assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);
         assertEquals(changed, ScenarioFile.parse("scenario.yaml", text));
+        assertEquals(Optional.of(TEXT), settings(WRITTEN.withSeed(7), TEXT).writtenFile());
+        assertEquals(Optional.empty(), settings(WRITTEN, TEXT).writtenFile());
     }
 
     @Test
@@ -54,6 +57,8 @@ class RunSettingsTest {
         String secret = TEXT + "properties: {ssl.key.password: hunter2, num.io.threads: 3}\n";
         Scenario scenario = ScenarioFile.parse("calm.yaml", secret);
         String text = settings(scenario, secret).scenarioFile();
+
+        assertEquals(Optional.empty(), settings(scenario, secret).writtenFile());
 
         assertFalse(text.contains("hunter2"), text);
         assertTrue(text.startsWith("# as run by: sunder run calm.yaml\n"), text);

@@ -13,7 +13,6 @@ import io.sunder.harness.fault.nemesis.EventCondition;
 import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
@@ -73,10 +72,8 @@ final class FindingShrinker {
         } catch (SunderException e) {
             summary = "not shrunk: " + e.getMessage();
         }
-        String heading = String.join("\n", finding.headline(), summary, String.join("\n", remaining))
-                .strip()
-                .replaceAll("(?m)^", "# ");
-        Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), heading + "\n" + ScenarioWriter.text(smallest));
+        String heading = String.join("\n", finding.headline(), summary, String.join("\n", remaining));
+        Seal.ofThisUser().write(directory.resolve(Hunt.SHRUNK), ShrinkDirectory.text(smallest, heading));
         return summary;
     }
 

@@ -9,7 +9,6 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
-import io.sunder.harness.campaign.shrink.ShrinkTask;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
@@ -52,7 +51,7 @@ class SimulatedHuntIT {
         Path finding = huntUntilShrunk();
 
         SavedRun episode = SavedRun.open(finding.toString(), folder);
-        Scenario original = new ShrinkTask(episode, AnomalyKind.LOST_WRITE, false, 1, 1).original();
+        Scenario original = episode.scenario(false);
         String text = Files.readString(finding.resolve(Hunt.SHRUNK));
         Scenario shrunk = ScenarioFile.parse(Hunt.SHRUNK, text);
         assertThat(shrunk.faults()).as(text).hasSizeLessThan(original.faults().size());
