@@ -1,5 +1,6 @@
 package io.sunder.harness.report;
 
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Election;
 import io.sunder.histories.check.timeline.ObservedState;
@@ -8,11 +9,13 @@ import io.sunder.histories.check.timeline.ReplicaTimeline;
 import io.sunder.histories.check.timeline.ReplicaTimeline.LogTruncation;
 import io.sunder.histories.check.timeline.ReplicaTimeline.ReplicaReport;
 import io.sunder.histories.history.TargetText;
+import io.sunder.histories.history.event.LoggedChange.AppliedState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,10 +49,11 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
     }
 
     /** Returns the changes of all partitions, by time. */
-    static List<ReplicationChange> all(ClusterTimeline cluster) {
+    static List<ReplicationChange> all(HistoryIndex history) {
+        ClusterTimeline cluster = history.cluster();
         List<ReplicationChange> changes = new ArrayList<>();
         for (String partition : cluster.partitions()) {
-            changes.addAll(ofLeadership(cluster, partition));
+            changes.addAll(ofLeadership(history, partition));
             for (LogTruncation cut : cluster.replicas().truncations(partition)) {
                 String from = cut.from() == ReplicaTimeline.ABSENT ? "" : " from " + cut.from();
                 changes.add(new ReplicationChange(
@@ -65,7 +69,11 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
     }
 
     /** Returns the elections and the changes of the ISR of a partition, in order. */
-    private static List<ReplicationChange> ofLeadership(ClusterTimeline cluster, String partition) {
+    private static List<ReplicationChange> ofLeadership(HistoryIndex history, String partition) {
+        ClusterTimeline cluster = history.cluster();
+        TreeSet<Long> applied = cluster.replicas().changes(partition, AppliedState.class).stream()
+                .map(AppliedState::time)
+                .collect(Collectors.toCollection(TreeSet::new));
         List<Phase> phases = cluster.partition(partition).phases();
         Map<Long, Election> elections = cluster.partition(partition).elections().stream()
                 .filter(Election::wasObserved)
@@ -73,7 +81,7 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
         Map<Long, ReplicaReport> starts = cluster.replicas().elections(partition).stream()
                 .collect(Collectors.toMap(ReplicaReport::epoch, start -> start));
         List<ReplicationChange> changes = new ArrayList<>();
-        // A new leader may log its election before the observer sees it. Earlier phases cannot have begun later.
+        // A leader may log a change before the observer sees it. Earlier phases cannot have begun later.
         long nanos = Long.MAX_VALUE;
         for (int i = phases.size() - 1; i > 0; i--) {
             Phase phase = phases.get(i);
@@ -81,11 +89,12 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
             Optional<ReplicaReport> start = election.map(
                             any -> starts.get((long) phase.state().epoch()))
                     .filter(logged -> logged.broker() == phase.state().leader());
-            nanos = Math.min(
-                    nanos,
-                    Math.min(
-                            phase.observedNanos(),
-                            start.map(ReplicaReport::time).orElse(nanos)));
+            long earliestNanos = history.times().time(phase.earliestEvent());
+            long loggedNanos = start.map(ReplicaReport::time)
+                    .or(() -> Optional.ofNullable(applied.floor(phase.observedNanos()))
+                            .filter(time -> time > earliestNanos))
+                    .orElse(nanos);
+            nanos = Math.min(nanos, Math.min(phase.observedNanos(), loggedNanos));
             String offset = start.map(logged -> ", offset " + logged.logEnd()).orElse("");
             changes.addAll(0, between(phases.get(i - 1).state(), phase.state(), election, offset, partition, nanos));
         }

@@ -85,7 +85,7 @@ public final class TerminalTimeline {
     TerminalTimeline(HistoryIndex history) {
         this.history = history;
         this.cluster = history.cluster();
-        this.changes = ReplicationChange.all(cluster);
+        this.changes = ReplicationChange.all(history);
         history.faults().all().forEach(this::addFault);
         history.faults().notes().steps().forEach(this::addStep);
         addExits();

@@ -46,7 +46,7 @@ public record ElectFault(String partition, Selector leader) implements Fault {
                                             "An election in which the controller chooses the leader."))
                             .exactlyOne("leader", "type"),
                     ElectFault::read)
-            .worded("an election is requested for {targets}")
+            .worded("an election is requested for {partition}")
             .withSynonyms("election", "failover");
 
     private static Fault read(Entries entries, ClusterNames names) {
