@@ -101,7 +101,9 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
         return changes;
     }
 
-    /** Returns the changes between two states. An election implies what it does to the ISR, if it replaces all of it. */
+    /**
+     * Returns the changes between two states. An election implies what it does to the ISR, if it replaces all of it.
+     */
     private static List<ReplicationChange> between(
             ObservedState before,
             ObservedState after,

@@ -5,7 +5,6 @@ import static io.sunder.histories.verdict.GuaranteeText.counted;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.WordWrap;
-import io.sunder.harness.report.ReplicationChange.Type;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
@@ -285,7 +284,7 @@ public final class TerminalTimeline {
         period.stream()
                 .map(ReplicationChange::type)
                 .sorted()
-                .collect(Collectors.groupingBy(Type::noun, LinkedHashMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(ReplicationChange.Type::noun, LinkedHashMap::new, Collectors.counting()))
                 .forEach((noun, count) -> parts.add(counted(count, noun)));
         String until = String.format(
                 Locale.ROOT, ", until %.1f s", period.get(period.size() - 1).nanos() / 1e9);

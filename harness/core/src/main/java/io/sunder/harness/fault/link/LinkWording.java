@@ -60,7 +60,7 @@ record LinkWording(Map<LinkId, Direction> links, Function<Collection<String>, St
         while (!blocked.isEmpty()) {
             Set<String> senders = Set.copyOf(Collections.max(blocked.values(), Comparator.comparingInt(Set::size)));
             List<String> receivers = blocked.keySet().stream()
-                    .filter(receiver -> blocked.get(receiver).equals(senders))
+                    .filter(receiver -> senders.equals(blocked.get(receiver)))
                     .toList();
             boolean mutual = senders.stream()
                     .allMatch(sender -> blocked.getOrDefault(sender, Set.of()).containsAll(receivers));

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Writes progress to a terminal or a log. On a terminal, a status area below the regular output is redrawn in place.
- * A log gets a status line whenever it has been silent for a while. On a terminal, long lines wrap at words. Thread-safe.
+ * A log gets a status line whenever it has been silent for a while. On a terminal, long lines wrap at words.
+ * Thread-safe.
  */
 public final class Console implements AutoCloseable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
