@@ -9,8 +9,9 @@ topics: [{name: orders, partitions: 2, replication-factor: 3, config: {min.insyn
 workload: {name: follower-read, producers: 3, in-flight: 8, consumers: 3, rate: 400}
 time-limit: 32s
 after-last-heal: 5s
+nodes: {slow: follower(orders-0)}
 faults:
-  - {id: slow-follower, when: {acked: 600}, delay: {from: follower(orders-0), to: leader(orders-0), direction: response, latency: 400ms, jitter: 200ms}, for: 7s}
-  - {id: stalled-follower, after: {fault: slow-follower, delay: 1s}, stall: {from: follower(orders-0), to: leader(orders-0)}, for: 7s}
+  - {id: slow-follower, when: {acked: 600}, delay: {from: slow, to: leader(orders-0), direction: response, latency: 400ms, jitter: 200ms}, for: 7s}
+  - {id: stalled-follower, after: {fault: slow-follower, delay: 1s}, stall: {from: slow, to: leader(orders-0)}, for: 7s}
   - {id: leader-lost, after: {fault: stalled-follower, delay: 1s}, kill: leader(orders-0), restart-after: 4s}
 expect: valid

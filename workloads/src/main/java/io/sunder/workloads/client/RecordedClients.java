@@ -1,7 +1,6 @@
 package io.sunder.workloads.client;
 
 import io.sunder.histories.history.Contract.Acks;
-import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.write.HistoryRecorder.ProducerInfo;
 import io.sunder.workloads.client.ClientErrors.Attempts;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
@@ -120,7 +119,7 @@ public final class RecordedClients {
      */
     public ProducerSession producer(Optional<Acks> acks, int inFlight, WorkloadRecords written) {
         Map<String, Object> properties =
-                ClientDefaults.producer(bootstrapServers, id("producer"), producerProperties, acks);
+                ClientDefaults.producer(bootstrapServers, id(ClientRole.PRODUCER), producerProperties, acks);
         Object retries = properties.getOrDefault(ProducerConfig.RETRIES_CONFIG, Integer.MAX_VALUE);
         Attempts attempts = "0".equals(retries.toString().trim()) ? Attempts.ONE : Attempts.SEVERAL;
         ProducerClient producer = kafka.producer(properties);
@@ -138,10 +137,11 @@ public final class RecordedClients {
      */
     public TransactionSession transactor(
             String transactionalId, MemberIdentity member, WorkloadRecords consumed, Optional<Mistake> mistake) {
-        String clientId = id("transactor");
+        String clientId = id(ClientRole.TRANSACTOR);
         ClientPair pair = kafka.transactor(
                 ClientDefaults.transactional(bootstrapServers, clientId, transactionalId, producerProperties),
-                ClientDefaults.member(bootstrapServers, id("transactor"), member.properties(consumerProperties)));
+                ClientDefaults.member(
+                        bootstrapServers, id(ClientRole.TRANSACTOR), member.properties(consumerProperties)));
         return new TransactionSession(
                 transactionalId,
                 pair.producer(),
@@ -152,7 +152,7 @@ public final class RecordedClients {
 
     /** Returns a producer of aborted transactions, which connects on its first use. */
     public AbortingProducer abortingProducer() {
-        String clientId = id("aborter");
+        String clientId = id(ClientRole.ABORTER);
         return new AbortingProducer(
                 () -> kafka.producer(
                         ClientDefaults.transactional(bootstrapServers, clientId, clientId, producerProperties)),
@@ -161,7 +161,7 @@ public final class RecordedClients {
 
     /** Opens a transactional producer and a consumer for a new group, which neither of them joins. */
     public OffsetSession offsetSession(String transactionalId) {
-        String clientId = id("committer");
+        String clientId = id(ClientRole.COMMITTER);
         String group = ClientDefaults.group(consumerProperties) + "-" + clientId;
         Map<String, String> overrides =
                 new MemberIdentity(0, Optional.of(GroupProtocol.CLASSIC)).properties(consumerProperties);
@@ -183,12 +183,13 @@ public final class RecordedClients {
 
     /** Opens the consumer for the final read. */
     public RecordedConsumer finalReader(WorkloadRecords read) {
-        Map<String, Object> properties = ClientDefaults.finalReader(bootstrapServers, id("final"), consumerProperties);
+        Map<String, Object> properties =
+                ClientDefaults.finalReader(bootstrapServers, id(ClientRole.FINAL), consumerProperties);
         return new RecordedConsumer(kafka.finalReader(properties), recordingOf(properties), read);
     }
 
     /** Opens a consumer without a group. {@code role} is part of its client id, and {@code rack} its client.rack. */
-    public RecordedConsumer consumer(String role, Optional<String> rack, WorkloadRecords read) {
+    public RecordedConsumer consumer(ClientRole role, Optional<String> rack, WorkloadRecords read) {
         return recorded(ClientDefaults.consumer(bootstrapServers, id(role), consumerProperties, rack), read);
     }
 
@@ -200,13 +201,13 @@ public final class RecordedClients {
                     ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG, SlowPolls.class.getName(), (a, b) -> a + "," + b);
             overrides.put(SlowPolls.PAUSE_MS, Long.toString(pollPause.toMillis()));
         }
-        return recorded(ClientDefaults.member(bootstrapServers, id("member"), overrides), read);
+        return recorded(ClientDefaults.member(bootstrapServers, id(ClientRole.MEMBER), overrides), read);
     }
 
     /** Opens a consumer that can join the workload's share group. */
     public RecordedShareConsumer shareConsumer() {
         Map<String, Object> properties =
-                ClientDefaults.shareConsumer(bootstrapServers, id("sharer"), consumerProperties);
+                ClientDefaults.shareConsumer(bootstrapServers, id(ClientRole.SHARER), consumerProperties);
         return new RecordedShareConsumer(
                 kafka.shareConsumer(properties), ClientDefaults.group(consumerProperties), recordingOf(properties));
     }
@@ -223,7 +224,7 @@ public final class RecordedClients {
         return recording.ofClient(String.valueOf(properties.get(CommonClientConfigs.CLIENT_ID_CONFIG)));
     }
 
-    private String id(String role) {
-        return ClientNames.OWN_PREFIX + role + "-" + nextClient.getAndIncrement();
+    private String id(ClientRole role) {
+        return role.idPrefix() + nextClient.getAndIncrement();
     }
 }

@@ -4,6 +4,7 @@ import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.client.ClientProgress;
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.RecordedConsumer;
@@ -110,6 +111,11 @@ public final class GroupWorkload extends Workload {
     @Override
     Assignment assignment() {
         return Assignment.SUBSCRIBE;
+    }
+
+    @Override
+    ClientRole consumerRole() {
+        return ClientRole.MEMBER;
     }
 
     @Override

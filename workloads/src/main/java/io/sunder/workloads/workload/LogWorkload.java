@@ -35,7 +35,9 @@ class LogWorkload extends Workload {
         return new ReaderWorker<>(
                 () -> run.clients()
                         .consumer(
-                                "consumer", rack(run.racks(), n), run.records().existing()),
+                                consumerRole(),
+                                rack(run.racks(), n),
+                                run.records().existing()),
                 new FromBeginning(
                         run.progress()
                                 .reader("consumer " + (n + 1), run.records().names()),

@@ -31,7 +31,11 @@ final class OffsetCommitter extends SendingWorker {
     OffsetCommitter(Workload.Context run, int n) {
         super(run, FIRST_STREAM + n);
         this.clients = run.clients();
-        this.transactionalId = "sunder-committer-" + n;
+        this.transactionalId = transactionalId(n);
+    }
+
+    static String transactionalId(int n) {
+        return "sunder-committer-" + n;
     }
 
     @Override

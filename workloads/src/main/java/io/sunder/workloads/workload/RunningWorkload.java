@@ -4,6 +4,7 @@ import io.sunder.histories.history.write.HistoryRecorder;
 import io.sunder.workloads.client.BrokerConnection.BrokerEndpoint;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.ClientProgress;
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.CurrentPartitions;
 import io.sunder.workloads.client.InputStamp;
 import io.sunder.workloads.client.LeaderEndOffsets;
@@ -157,7 +158,9 @@ public final class RunningWorkload implements AutoCloseable {
         for (int i = 0; i < settings.get(Workload.END_OFFSET_READERS); i++) {
             readers.add(new ReaderWorker<>(
                     () -> clients.consumer(
-                            "end-offsets", Optional.empty(), run.records().existing()),
+                            ClientRole.END_OFFSETS,
+                            Optional.empty(),
+                            run.records().existing()),
                     new LogWorkload.EndOffsetPolling(),
                     clock));
         }

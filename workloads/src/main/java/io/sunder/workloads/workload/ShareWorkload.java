@@ -2,6 +2,7 @@ package io.sunder.workloads.workload;
 
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.WorkloadWitness;
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.RecordedShareConsumer;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
@@ -53,6 +54,11 @@ final class ShareWorkload extends Workload {
     @Override
     Assignment assignment() {
         return Assignment.SHARE;
+    }
+
+    @Override
+    ClientRole consumerRole() {
+        return ClientRole.SHARER;
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class TxnWorkload extends LogWorkload {
     }
 
     /** Aged ids must be unused, also on a cluster that earlier runs have used with other topics. */
-    private static String name(WorkloadSettings settings, String topic, int transactor) {
+    static String name(WorkloadSettings settings, String topic, int transactor) {
         return "sunder-transactor-" + transactor + (settings.get(EPOCHS_LEFT) == 0 ? "" : "-" + topic);
     }
 

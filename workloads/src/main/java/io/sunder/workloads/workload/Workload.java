@@ -4,6 +4,7 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Contract.Assignment;
 import io.sunder.histories.history.WorkloadWitness;
 import io.sunder.workloads.client.ClientProgress;
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.RecordedClients;
 import io.sunder.workloads.client.RecordedConsumer.Mistake;
 import io.sunder.workloads.client.WorkloadRecords;
@@ -231,6 +232,11 @@ public abstract class Workload {
     /** Returns the minimum pause between reads of a broker's local logs. */
     Duration replicaInterval() {
         return Duration.ofSeconds(2);
+    }
+
+    /** Returns the role of the clients that {@link #consumer} opens. */
+    ClientRole consumerRole() {
+        return ClientRole.CONSUMER;
     }
 
     /** Creates the consumer with index {@code n}, counted from 0. */

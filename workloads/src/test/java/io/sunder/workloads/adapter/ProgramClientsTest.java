@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sunder.workloads.client.ClientRole;
 import io.sunder.workloads.client.MemberIdentity;
 import io.sunder.workloads.client.ProducerSession;
 import io.sunder.workloads.client.ProgramException;
@@ -188,7 +189,7 @@ class ProgramClientsTest {
     }
 
     private static void poll(RecordedClients clients) {
-        RecordedConsumer consumer = clients.consumer("consumer", Optional.empty(), RECORDS);
+        RecordedConsumer consumer = clients.consumer(ClientRole.CONSUMER, Optional.empty(), RECORDS);
         consumer.assignFromBeginning();
         consumer.poll(Duration.ZERO);
     }

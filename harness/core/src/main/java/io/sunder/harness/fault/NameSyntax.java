@@ -109,7 +109,7 @@ public final class NameSyntax {
         return Stream.of(
                         Stream.of(PartitionRole.values()).map(role -> YamlValue.keyword(role) + "(orders-0)"),
                         Stream.of(ClusterRole.values()).map(YamlValue::keyword),
-                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-1)"),
+                        Stream.of("broker-1", "coordinator(sunder)", "txn-coordinator(sunder-transactor-0)"),
                         Stream.of(more))
                 .flatMap(Function.identity())
                 .toArray(String[]::new);

@@ -16,7 +16,12 @@ public final class ScenarioWarnings {
 
     /** Returns one line for each such part, with the form that was probably meant. */
     public static List<String> of(Scenario scenario, Target target) {
-        return Stream.concat(misdirectedLinks(scenario, target), unusedRemoteStorage(scenario).stream())
+        return Stream.of(
+                        misdirectedLinks(scenario, target),
+                        RedrawnRoles.in(scenario).map(warning -> scenario.name() + ": " + warning),
+                        unknownIds(scenario),
+                        unusedRemoteStorage(scenario).stream())
+                .flatMap(warnings -> warnings)
                 .toList();
     }
 
@@ -27,6 +32,12 @@ public final class ScenarioWarnings {
                 ? Optional.of(scenario.name() + ": no topic is tiered, so the run does not test remote storage; add"
                         + " 'remote.storage.enable: true' to the 'config' of a topic")
                 : Optional.empty();
+    }
+
+    private static Stream<String> unknownIds(Scenario scenario) {
+        return scenario.faults().stream()
+                .flatMap(spec -> UnknownIds.in(spec.fault(), scenario)
+                        .map(warning -> scenario.name() + ", fault " + spec.id() + ": " + warning));
     }
 
     private static Stream<String> misdirectedLinks(Scenario scenario, Target target) {

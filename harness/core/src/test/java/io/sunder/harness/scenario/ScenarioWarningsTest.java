@@ -58,7 +58,7 @@ class ScenarioWarningsTest {
             strings = {
                 "cut: 1-to-2",
                 "cut: {from: leader(P), to: leader(Q)}",
-                "cut: {from: leader(P), to: txn-coordinator(t)}",
+                "cut: {from: leader(P), to: coordinator(sunder)}",
                 "cut: {from: leader(P), to: [follower(P), controller]}",
                 "cut: {from: [leader(P), follower(P)], to: [leader(P), follower(P)]}",
                 "cut: {from: client, to: not(leader(P))}",
@@ -68,6 +68,60 @@ class ScenarioWarningsTest {
             })
     void aPlausibleFaultGetsNone(String fault) {
         assertThat(warnings("", fault)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                                                            | follower(P)        | follower(P)        | 1
+                                                            | follower(P)        | isr-follower(P)    | 1
+                                                            | not(leader(P))     | not(leader(P))     | 1
+            controllers: 3                                  | standby-controller | standby-controller | 1
+            controllers: 2                                  | standby-controller | standby-controller | 0
+            topics: [{name: orders, replication-factor: 2}] | follower(P)        | follower(P)        | 0
+            topics: [{name: orders, partitions: 2}]         | follower(P)        | follower(Q)        | 0
+                                                            | leader(P)          | leader(P)          | 0
+                                                            | any                | any                | 0
+                                                            | minority           | minority           | 1
+            nodes: {slow: follower(P)}                      | slow               | slow               | 0
+            """)
+    void aRoleThatTwoFaultsDrawNeedsAName(String settings, String first, String second, int warnings) {
+        assertThat(warnings(settings == null ? "" : settings, "pause: " + first, "kill: " + second))
+                .hasSize(warnings)
+                .allMatch(warning -> warning.contains("nodes:"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name: txn, transactors: 1            | transactional-id: sunder-transactor-0        | 0
+            name: txn, transactors: 1            | transactional-id: sunder-transactor-1        | 1
+            name: txn                            | transactional-id: sunder-transactor-0-1      | 1
+            name: txn, commits-per-id: 2         | transactional-id: sunder-transactor-0-1      | 0
+            name: txn, epochs-left: 9            | transactional-id: sunder-transactor-0        | 1
+            name: txn, epochs-left: 9            | transactional-id: sunder-transactor-0-orders | 0
+            name: txn, offset-committers: 1      | transactional-id: sunder-committer-0         | 0
+            name: log                            | transactional-id: sunder-transactor-0        | 1
+            name: log                            | client-id: sunder-producer-1                 | 0
+            name: log                            | client-id: sunder-producer-0                 | 1
+            name: log                            | client-id: producer-1                        | 1
+            name: group                          | client-id: sunder-consumer-5                 | 1
+            name: group                          | client-id: sunder-member-5                   | 0
+            name: log, producer: {client.id: me} | client-id: me                                | 0
+            name: log, producer: {client.id: me} | client-id: sunder-producer-1                 | 1
+            """)
+    void anIdNeedsAClientThatHasIt(String workload, String id, int warnings) {
+        String fault = "hold: {links: client, api: Produce, message: request, " + id + "}";
+
+        assertThat(warnings("workload: {" + workload + "}", fault)).hasSize(warnings);
+    }
+
+    @Test
+    void aCoordinatorNeedsAnIdOfTheWorkloadAndNodesHaveTheirOwnClientIds() {
+        assertThat(warnings("workload: {name: txn}", "kill: txn-coordinator(pay)"))
+                .hasSize(1);
+        assertThat(warnings("workload: {name: txn}\nnodes: {other: not(txn-coordinator(pay))}", "kill: other"))
+                .hasSize(1);
+        assertThat(warnings("", "hold: {from: 3, to: 1, api: Fetch, message: request, client-id: broker-3-fetcher-0}"))
+                .isEmpty();
     }
 
     @Test
