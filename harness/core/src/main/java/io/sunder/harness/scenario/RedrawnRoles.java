@@ -7,7 +7,6 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.histories.history.PartitionName;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
