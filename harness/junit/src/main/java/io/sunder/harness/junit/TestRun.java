@@ -188,14 +188,14 @@ final class TestRun implements RunListener, AutoCloseable {
         }
         boolean stepsAreOver =
                 settings.scenario().endsWithSteps() && live.join().nemesis().hasFinishedSteps();
-        return fullScenario && !stepsAreOver
+        return (fullScenario && !stepsAreOver)
                 ? elapsed.compareTo(settings.scenario().limits().time()) >= 0
                 : overtime.isOver(elapsed, live.join().progress().acknowledged());
     }
 
     @Override
     public Duration length(Duration limit, Duration elapsed) {
-        return fullScenario && !settings.scenario().endsWithSteps() && elapsed.compareTo(limit) < 0 ? limit : elapsed;
+        return (fullScenario && !settings.scenario().endsWithSteps() && elapsed.compareTo(limit) < 0) ? limit : elapsed;
     }
 
     /**

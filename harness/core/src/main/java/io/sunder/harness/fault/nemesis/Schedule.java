@@ -38,7 +38,8 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
 
     /**
      * Returns a copy with these faults. Among steps, a fault takes the place of the one with its id, and new faults
-     * come last. The waits and heals that refer to a removed fault are removed too, and all of them if no fault is kept.
+     * come last. The waits and heals that refer to a removed fault are removed too, and all of them if no fault is
+     * kept.
      */
     public Schedule withFaults(List<FaultSpec> faults) {
         Map<String, FaultSpec> unplaced = new LinkedHashMap<>();
