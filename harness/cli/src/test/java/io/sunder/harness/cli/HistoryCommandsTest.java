@@ -296,7 +296,9 @@ class HistoryCommandsTest {
         String verbose = sunder("check", "--verbose", history).out;
 
         assertTrue(brief.startsWith("INVALID  ") && brief.contains("sunder explain " + history), brief);
-        assertTrue(verbose.endsWith("\n" + brief) && verbose.contains("Anomalies"), verbose);
+        assertTrue(
+                verbose.endsWith(brief.substring(brief.indexOf("\ncause"))) && verbose.contains("Anomalies"), verbose);
+        assertTrue(verbose.contains("atomicity") && !brief.contains("atomicity"), brief);
         assertEquals(ExitCode.USAGE, sunder("check", "-v", "-q", history).exitCode);
     }
 

@@ -81,8 +81,12 @@ public final class TerminalVerdict {
 
     private void addGuarantees(boolean all) {
         List<GuaranteeResult> results = verdict.guarantees().results();
-        List<GuaranteeResult> listed =
-                results.stream().filter(result -> all || needsRow(result)).toList();
+        List<GuaranteeResult> listed = all
+                ? results
+                : results.stream()
+                        .filter(this::needsRow)
+                        .sorted(Comparator.comparing(GuaranteeResult::status).reversed())
+                        .toList();
         int nameWidth = listed.stream()
                 .mapToInt(result -> result.guarantee().json().length())
                 .max()
