@@ -100,7 +100,7 @@ class TerminalSummaryTest {
     }
 
     @Test
-    void theVerdictOfEveryExampleFitsAndNamesItsViolations() throws IOException {
+    void theVerdictOfEveryExampleIsCompleteAndNamesItsViolations() throws IOException {
         try (Stream<Path> files = Files.list(EXAMPLES)) {
             List<Path> histories =
                     files.filter(file -> file.toString().endsWith(".jsonl")).toList();
@@ -109,7 +109,7 @@ class TerminalSummaryTest {
                 Verdict verdict = HistoryCheck.check(history);
                 List<String> lines = TerminalVerdict.of(verdict).lines(80, false);
 
-                assertThat(rows(lines, 80)).isLessThanOrEqualTo(TerminalSummary.MAX_ROWS);
+                assertThat(lines).noneMatch(line -> line.endsWith(" ..."));
                 assertThat(lines.stream().skip(1)).allMatch(line -> line.length() <= 80);
                 assertThat(lines.get(0))
                         .startsWith(
