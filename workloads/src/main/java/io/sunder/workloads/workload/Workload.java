@@ -161,7 +161,9 @@ public abstract class Workload {
         return name;
     }
 
-    /** Returns what a valid run must have exercised, besides the acknowledged sends and the polls that all runs need. */
+    /**
+     * Returns what a valid run must have exercised, besides the acknowledged sends and the polls that all runs need.
+     */
     public abstract Optional<WorkloadWitness> witness();
 
     /** Returns a one-line description. */
