@@ -92,12 +92,12 @@ final class StepSequence {
         }
         closeWatch();
         if (stopped) {
-            // The faults that were not injected are recorded by themselves.
             entries.stream()
                     .skip(next)
-                    .filter(entry -> !hasFailedWait && !(entry instanceof FaultSpec))
+                    .filter(entry -> !hasFailedWait && isUnfinished(entry))
                     .findFirst()
-                    .ifPresent(entry -> noteUntested("the run ended before " + entry.describe()));
+                    .ifPresent(entry -> noteUntested("the run ended before " + entry.describe()
+                            + (entry instanceof FaultSpec ? " was over" : "")));
             return;
         }
         if (next < entries.size()) {
@@ -109,6 +109,12 @@ final class StepSequence {
                 fault.heal();
             }
         }
+    }
+
+    /** Of the entries that a stop has left, a fault that was not injected is recorded by itself. */
+    private boolean isUnfinished(ScheduleEntry entry) {
+        return !(entry instanceof FaultSpec spec)
+                || (spec.isStep() && !spec.optional() && !fault(spec.id()).isWaiting());
     }
 
     /** Returns whether the next entry may follow. */

@@ -158,6 +158,15 @@ class StepSequenceTest {
     }
 
     @Test
+    void aLastFaultThatTheEndOfTheRunCutsShortIsUntested() {
+        FaultScheduler nemesis = start("{id: a, kill: 1, restart-after: 60s}");
+        clock.runUntilMs(1000);
+        nemesis.healAll();
+
+        assertThat(untested).containsExactly("the run ended before the fault 'a' (kill) was over");
+    }
+
+    @Test
     void stepsAreWrittenAsTheyAreReadAndOutlastTheDefaultTimeLimit() {
         Scenario scenario = scenario("{wait: 2m}, {cut: slow-to-old}, {elect: {partition: orders-0, leader: slow}},"
                 + " {halves: {side: [slow, 101]}}, {bridge: {node: old, sides: [[slow], [fast]]}},"
