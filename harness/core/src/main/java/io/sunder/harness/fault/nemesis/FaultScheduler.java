@@ -100,7 +100,7 @@ public final class FaultScheduler implements AutoCloseable {
         Map<String, ScheduledFault> byId = new LinkedHashMap<>();
         scheduled.forEach(fault -> byId.put(fault.spec().id(), fault));
         Condition.RunState ofSteps =
-                new Condition.RunState(roles, progress, this::find, this::isWaiting, this::areAllBegunHealed, clock);
+                new Condition.RunState(roles, progress, this::find, this::isWaiting, this::areAllEarlierHealed, clock);
         this.steps =
                 all.hasSteps() ? Optional.of(new StepSequence(all.entries(), byId, ofSteps, log)) : Optional.empty();
     }
@@ -277,8 +277,12 @@ public final class FaultScheduler implements AutoCloseable {
         return scheduled.stream().allMatch(fault -> fault.end().isPresent() || awaitsAllHealed(fault.spec()));
     }
 
-    private boolean areAllBegunHealed() {
-        return scheduled.stream().allMatch(fault -> fault.end().isPresent() || fault.isWaiting());
+    /** A wait cannot await the faults after it that have not begun, because they may depend on later steps. */
+    private boolean areAllEarlierHealed() {
+        return scheduled.stream()
+                .filter(fault -> !fault.isWaiting()
+                        || (steps.orElseThrow().hasPassed(fault.spec()) && !awaitsAllHealed(fault.spec())))
+                .allMatch(fault -> fault.end().isPresent());
     }
 
     private boolean awaitsAllHealed(FaultSpec spec) {

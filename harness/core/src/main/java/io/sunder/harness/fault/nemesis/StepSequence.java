@@ -41,6 +41,9 @@ final class StepSequence {
     /** The watch of the current or the next wait. Only the thread of the steps uses it. */
     private Optional<Condition.Watch> watch = Optional.empty();
 
+    /** The index of the entry that is being taken. Only the thread of the steps uses it. */
+    private int next;
+
     private boolean hasFailedWait;
 
     /** Creates the steps among some entries. {@code faultsById} lacks the faults with {@code at: start}. */
@@ -85,8 +88,12 @@ final class StepSequence {
         return Optional.ofNullable(ended);
     }
 
+    /** Returns whether a fault is listed before the current step. Only a wait may call it. */
+    boolean hasPassed(FaultSpec fault) {
+        return entries.subList(0, next).contains(fault);
+    }
+
     private void takeSteps() {
-        int next = 0;
         while (next < entries.size() && take(next)) {
             next++;
         }

@@ -75,6 +75,16 @@ class StepSequenceTest {
     }
 
     @Test
+    void aWaitForAllHealsIncludesAnEarlierFaultThatIsNotYetDue() {
+        start("{id: a, at: 5s, pause: 1, for: 1s}, {id: b, at: 1s, pause: 2, for: 1s}, {wait: {faults: healed}},"
+                + " {id: c, kill: 3}");
+        clock.runUntilMs(9000);
+
+        assertThat(events).map(event -> event.split(" ", -1)[1]).containsExactly("b", "b", "a", "a", "c", "c");
+        assertThat(untested).isEmpty();
+    }
+
+    @Test
     void aNameKeepsItsNodeAfterAnElection() {
         onInjection = () -> leader = 3;
         start("{id: a, pause: old}, {id: b, kill: old}, {id: c, kill: leader(orders-0)}");
