@@ -179,7 +179,9 @@ final class StepSequence {
 
     private boolean heal(String id) {
         ScheduledFault fault = fault(id);
-        if (await(fault::isInjectionOver, NemesisClock.NO_DEADLINE)) {
+        if (fault.isWaiting() && !fault.spec().isOpenEnded()) {
+            return true; // it is not active, and a heal at its injection would take its duration away
+        } else if (await(fault::isInjectionOver, NemesisClock.NO_DEADLINE)) {
             fault.heal();
         }
         return await(fault::hasEnded, NemesisClock.NO_DEADLINE);

@@ -85,6 +85,14 @@ class StepSequenceTest {
     }
 
     @Test
+    void aHealLeavesItsDurationToAFaultThatIsNotYetDue() {
+        start("{id: a, at: 5s, kill: 1, restart-after: 2s}, {id: b, at: 1s, pause: 2}, {wait: 1s}, {heal: all}");
+        clock.runUntilMs(9000);
+
+        assertThat(events).containsExactly("1000 b [2]", "2000 b end", "5000 a [1]", "7000 a end");
+    }
+
+    @Test
     void aNameKeepsItsNodeAfterAnElection() {
         onInjection = () -> leader = 3;
         start("{id: a, pause: old}, {id: b, kill: old}, {id: c, kill: leader(orders-0)}");
