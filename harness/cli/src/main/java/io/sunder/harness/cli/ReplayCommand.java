@@ -137,7 +137,7 @@ final class ReplayCommand implements Callable<Integer> {
                                 .forEach(console::print));
             }
             saveConfirmation(saved, reproduction, console);
-            Decision decision = decide(saved, List.of(reproduction), times);
+            Decision decision = decide(saved, List.of(reproduction), times, options.exact);
             ReplayOutput.print(saved, reproduction, decision, console);
             if (json) {
                 System.out.println(reproduction.json(saved.directory(), times));
@@ -179,7 +179,7 @@ final class ReplayCommand implements Callable<Integer> {
                             .ifPresent(replay -> console.print(reproduction.lastRow(times)));
                 }
             }
-            Decision decision = decide(saved, byTarget.values(), times);
+            Decision decision = decide(saved, byTarget.values(), times, options.exact);
             ReplayOutput.printRates(byTarget, decision, console);
             if (json) {
                 byTarget.forEach((target, reproduction) ->
@@ -210,8 +210,10 @@ final class ReplayCommand implements Callable<Integer> {
     /**
      * Decides the replays. A replay asks whether a finding shows again, so the scenario's expectation does not count.
      * One that has diverged says nothing about the original run, whatever its own verdict.
+     *
+     * @param ofSchedule whether the replays have the recorded faults, in place of the scenario's steps and triggers
      */
-    static Decision decide(SavedRun saved, Collection<Reproduction> reproductions, int times) {
+    static Decision decide(SavedRun saved, Collection<Reproduction> reproductions, int times, boolean ofSchedule) {
         List<Item> items = new ArrayList<>();
         for (Reproduction reproduction : reproductions) {
             List<RunSummary> replays = reproduction.replays();
@@ -224,7 +226,7 @@ final class ReplayCommand implements Callable<Integer> {
                 items.add(new Item.Untested("not all replays took place"));
             }
         }
-        if (saved.omitsRequiredFault()) {
+        if (saved.omitsRequiredFault() || (ofSchedule && saved.leftStepsUndone())) {
             items.add(new Item.Untested("the original run did not inject all faults"));
         }
         return Decision.of(items);

@@ -25,6 +25,7 @@ import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.AnomalySelector.OfGuarantee;
 import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.time.Clock;
@@ -136,6 +137,14 @@ public record SavedRun(
         List<String> omitted = omittedFaults();
         return schedule.planned().faults().stream()
                 .anyMatch(fault -> !fault.optional() && omitted.contains(fault.id()));
+    }
+
+    /** Returns whether a wait failed or a required fault had no effect. The recorded schedule then lacks steps. */
+    public boolean leftStepsUndone() {
+        return verdict.unknown().stream()
+                .map(UnknownReason::kind)
+                .anyMatch(kind -> kind == UnknownReason.Kind.STATE_NOT_REACHED
+                        || kind == UnknownReason.Kind.FAULT_WITHOUT_EFFECT);
     }
 
     /**

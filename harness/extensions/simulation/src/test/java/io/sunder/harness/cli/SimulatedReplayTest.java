@@ -26,6 +26,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Compression;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.kernel.StepTrace;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -132,8 +133,22 @@ class SimulatedReplayTest {
     void anExactReplayExitsWithItsVerdict() throws IOException, InterruptedException {
         Reproduction exact = replayAs(simulatedRun("aaaa", "history", "2", "first", "second"), Status.INVALID);
 
-        assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(exact), 1))).isEqualTo(ExitCode.INVALID);
+        assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(exact), 1, false)))
+                .isEqualTo(ExitCode.INVALID);
         assertThat(exact.json(original, 1).toString()).contains("\"exact\":true");
+    }
+
+    @Test
+    void theScheduleOfARunThatLeftStepsUndoneCannotPass() throws IOException, InterruptedException {
+        SavedRun whole = open();
+        Verdict vacuous = HistoryCheck.check(Path.of("../../../histories/examples/vacuous-fault.jsonl"));
+        SavedRun undone = new SavedRun(original, whole.schedule(), vacuous, whole.simulated(), false);
+        List<Reproduction> valid =
+                List.of(replayAs(simulatedRun("aaaa", "history", "1", "first", "second"), Status.VALID));
+
+        assertThat(ExitCode.of(ReplayCommand.decide(whole, valid, 1, true))).isEqualTo(ExitCode.VALID);
+        assertThat(ExitCode.of(ReplayCommand.decide(undone, valid, 1, false))).isEqualTo(ExitCode.VALID);
+        assertThat(ExitCode.of(ReplayCommand.decide(undone, valid, 1, true))).isEqualTo(ExitCode.UNKNOWN);
     }
 
     @Test
@@ -162,7 +177,8 @@ class SimulatedReplayTest {
     private String output(Reproduction reproduction) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Console console = new Console(new PrintStream(bytes, true, StandardCharsets.UTF_8), false, false, 80);
-        ReplayOutput.print(open(), reproduction, ReplayCommand.decide(open(), List.of(reproduction), 1), console);
+        ReplayOutput.print(
+                open(), reproduction, ReplayCommand.decide(open(), List.of(reproduction), 1, false), console);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
@@ -171,7 +187,7 @@ class SimulatedReplayTest {
         for (Status status : List.of(Status.VALID, Status.INVALID)) {
             Reproduction diverged = replayAs(simulatedRun("bbbb", "other", "2", "first", "different"), status);
 
-            assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(diverged), 1)))
+            assertThat(ExitCode.of(ReplayCommand.decide(open(), List.of(diverged), 1, false)))
                     .isEqualTo(ExitCode.UNKNOWN);
             assertThat(diverged.json(original, 1).toString())
                     .contains(
