@@ -162,7 +162,7 @@ class CampaignTest {
     void reportsAllInvalidScenariosAtOnce() throws IOException {
         Files.writeString(directory.resolve("a.yaml"), "name: a\nbrokers: none\n");
         Files.writeString(directory.resolve("b.yaml"), "name: b\n");
-        Files.writeString(directory.resolve("c.yaml"), "brokers: 3\n");
+        Files.writeString(directory.resolve("c.yaml"), "brokers: 0\n");
 
         String message = assertThrows(
                         ScenarioException.class, () -> run(campaign("1", directory.toString(), "nowhere")))

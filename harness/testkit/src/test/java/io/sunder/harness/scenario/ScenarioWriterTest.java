@@ -66,6 +66,7 @@ class ScenarioWriterTest {
               - {after: {fault: parted, delay: 2s}, pause: majority, for: 2s, optional: true}
               - {when: {witnessed: parted, delay: 500ms}, pause: 3, for: 1s}
               - {when: {injected: parted}, pause: 2, for: 1s}
+              - {when: {out-of-isr: {node: 2, partition: orders-1}}, pause: 2, for: 1s}
               - {when: {faults: healed}, pause: 2, for: 1s}
               - {when: {event: {is: request, api: AlterPartition, after: {event: election}}}, pause: event(sender), for: 1s}
               - {when: {healed: parted}, elect: {partition: orders-1, leader: isr-follower(orders-1)}}

@@ -115,6 +115,8 @@ class FaultKindsTest {
             return List.of(value);
         } else if (value instanceof Optional<?> optional && optional.isPresent()) {
             return selectorsIn(optional.get());
+        } else if (value instanceof MajorityRingFault) {
+            return List.of(); // its order has ids and names, but no role
         }
         List<Object> found = new ArrayList<>();
         if (value instanceof Fault || value instanceof LinkFault.Links) {

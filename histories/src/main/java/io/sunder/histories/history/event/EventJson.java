@@ -156,9 +156,9 @@ public final class EventJson {
             return Optional.of(StrictJson.read(timed, VALUE, HarnessPause.class));
         } else if (f.equals(TraceCompleted.F) && (isNote || value.has("checksum"))) {
             return Optional.of(StrictJson.read(value, VALUE, TraceCompleted.class));
-        } else if (f.equals(StepEvent.NameBound.F) && isNote) {
+        } else if (f.equals(StepEvent.NameBound.F) && (isNote || value.has("role"))) {
             return Optional.of(StrictJson.read(value, VALUE, StepEvent.NameBound.class));
-        } else if (f.equals(StepEvent.Waited.F) && isNote) {
+        } else if (f.equals(StepEvent.Waited.F) && (isNote || value.has("reached"))) {
             return Optional.of(StrictJson.read(value, VALUE, StepEvent.Waited.class));
         } else if (f.equals(ClientsAwaited.F) && (value.has("pending") || value.has("problems"))) {
             if (!StrictJson.list(value, "problems", String.class).isEmpty()) {
