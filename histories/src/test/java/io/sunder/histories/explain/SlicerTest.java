@@ -175,6 +175,9 @@ class SlicerTest {
                 assertTrue(index > last, about);
                 last = index;
                 JsonNode original = events.get(index);
+                if (original == null && event.path("f").asString("").equals("missing-evidence")) {
+                    continue; // the slice records what its history lacks
+                }
                 ((ObjectNode) event).remove("slice");
                 if (!event.has(SliceWriter.LEFT_OUT)) {
                     assertEquals(original, event, about);

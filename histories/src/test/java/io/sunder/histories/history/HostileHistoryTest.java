@@ -89,8 +89,8 @@ class HostileHistoryTest {
                     "{\"index\":%d,\"process\":1,\"type\":\"ok\",\"f\":\"send\",\"value\":[[\"send\",\"a\",[%d,%d]]]}%n",
                     2 * i + 1, offsets[i], i);
         }
-        text += "{\"index\":90,\"process\":2,\"type\":\"invoke\",\"f\":\"poll\",\"value\":[[\"poll\"]]}\n"
-                + "{\"index\":91,\"process\":2,\"type\":\"ok\",\"f\":\"poll\",\"value\":[[\"poll\",{\"a\":[";
+        text += "{\"index\":12,\"process\":2,\"type\":\"invoke\",\"f\":\"poll\",\"value\":[[\"poll\"]]}\n"
+                + "{\"index\":13,\"process\":2,\"type\":\"ok\",\"f\":\"poll\",\"value\":[[\"poll\",{\"a\":[";
         for (int i = 0; i < offsets.length; i++) {
             text += (i == 0 ? "[" : ",[") + offsets[i] + "," + i + "]";
         }
