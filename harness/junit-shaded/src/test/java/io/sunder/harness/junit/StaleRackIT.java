@@ -13,7 +13,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * A stale replica wins an unclean election while consumers read from their racks. Uses no YAML and no other package.
  */
 @SunderTest(
-        topics = @Topic(name = "payments", config = {"min.insync.replicas=2", "unclean.leader.election.enable=true"}),
+        topics =
+                @Topic(
+                        name = "payments",
+                        config = {"min.insync.replicas=2", "unclean.leader.election.enable=true"}),
         racks = {"a", "b", "c"},
         workload = WorkloadType.FOLLOWER_READ,
         rate = 50)
@@ -24,7 +27,9 @@ class StaleRackIT {
     void readersGoBack(Cluster cluster, Links links, Nemesis nemesis, Run run) {
         Partition payments = run.partition();
         Broker leader = cluster.awaitLeader(payments);
-        List<Broker> followers = cluster.brokers().stream().filter(broker -> !broker.equals(leader)).toList();
+        List<Broker> followers = cluster.brokers().stream()
+                .filter(broker -> !broker.equals(leader))
+                .toList();
         Broker stale = followers.get(0);
 
         links.blackhole(stale.linkTo(leader).responses());

@@ -4,7 +4,6 @@ import static io.sunder.harness.junit.SunderAssertions.DURABILITY;
 import static io.sunder.harness.junit.SunderAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
