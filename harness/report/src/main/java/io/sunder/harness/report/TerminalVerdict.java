@@ -133,7 +133,7 @@ public final class TerminalVerdict {
     private boolean needsRow(GuaranteeResult result) {
         return switch (result.status()) {
             case VIOLATED, UNDECIDED -> true;
-            case ALLOWED -> verdict.outcome() != Outcome.INVALID;
+            case ALLOWED -> verdict.outcome() != Outcome.INVALID || result.guarantee() == Guarantee.DURABILITY;
             case HELD -> !result.gaps().isEmpty();
             case NOT_CHECKED -> applies(result.guarantee());
         };
