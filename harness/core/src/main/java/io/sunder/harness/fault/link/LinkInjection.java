@@ -158,7 +158,8 @@ final class LinkInjection implements Injection {
         LinkWording words = new LinkWording(
                 links,
                 ends -> TargetText.list(ends.stream().map(this::nameOfEnd).toList()));
-        if (!(fault instanceof LinkFault onLinks)) {
+        LinkFault onLinks = LinkFault.of(fault).orElse(null);
+        if (onLinks == null) {
             return words.partition();
         }
         Map<String, Object> settings = new HashMap<>(LinkEffects.settings(effect, onLinks.direction()));
