@@ -44,7 +44,7 @@ class ModuleDirectionsTest {
             cluster: error io broker link
             runtime: error extension io broker link cluster
             fault: error extension io broker link cluster
-            scenario: error extension io broker cluster fault
+            scenario: error extension io broker link cluster fault
             run: error extension io broker link cluster runtime fault scenario
             """;
 

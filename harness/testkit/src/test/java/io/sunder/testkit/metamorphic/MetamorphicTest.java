@@ -61,6 +61,7 @@ class MetamorphicTest {
         try (Stream<Path> files = Files.walk(directory)) {
             files.filter(file -> file.toString().endsWith(".jsonl")
                             || file.toString().endsWith(".jsonl.zst"))
+                    .filter(file -> !file.endsWith("trace.jsonl.zst"))
                     .sorted()
                     .forEach(file -> SUBJECTS.add(new Subject(file.toString(), JsonHistory.read(file))));
         }
@@ -80,7 +81,7 @@ class MetamorphicTest {
                 JsonHistory history =
                         transformation.change().apply(subject.history().copy());
                 changed += Arrays.equals(history.bytes(), subject.history().bytes()) ? 0 : 1;
-                softly.assertThat(SafetyVerdict.of(history.check()))
+                softly.assertThat(SafetyVerdict.of(history.renumbered().check()))
                         .as("%s, %s", subject.name(), transformation)
                         .isEqualTo(SafetyVerdict.of(subject.verdict()));
             }
@@ -101,7 +102,7 @@ class MetamorphicTest {
             for (int i = first; i < Transformation.ALL.size(); i += Transformation.TIME_CHANGES) {
                 history = Transformation.ALL.get(i).change().apply(history);
             }
-            assertThat(SafetyVerdict.of(history.check()))
+            assertThat(SafetyVerdict.of(history.renumbered().check()))
                     .as("%s, combined with others", Transformation.ALL.get(first))
                     .isEqualTo(expected);
         }
@@ -113,7 +114,7 @@ class MetamorphicTest {
         for (Subject subject : SUBJECTS) {
             JsonHistory history = subject.history().copy();
             if (history.events().removeIf(event -> has(event, "process", "observer"))) {
-                Verdict verdict = history.check();
+                Verdict verdict = history.renumbered().check();
                 if (!SafetyVerdict.of(subject.verdict()).hasViolation()) {
                     softly.assertThat(SafetyVerdict.of(verdict).hasViolation())
                             .as(

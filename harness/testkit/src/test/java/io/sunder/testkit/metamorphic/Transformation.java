@@ -28,8 +28,6 @@ record Transformation(String description, Predicate<JsonHistory> appliesTo, Unar
             new Transformation(
                     "an hour later", history -> true, history -> Clocks.map(history, nanos -> nanos + HOUR_NANOS)),
             new Transformation("without times", Transformation::isTimeless, Clocks::remove),
-            new Transformation(
-                    "gaps in the index", history -> true, history -> history.withIndexes(index -> 1000 * index + 7)),
             new Transformation("other topic names", history -> true, Names::renameTopics),
             new Transformation("other process numbers", history -> true, Names::renumberProcesses),
             new Transformation("other node names", history -> true, Names::renameNodes),

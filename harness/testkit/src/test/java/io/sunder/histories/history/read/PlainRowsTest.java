@@ -70,7 +70,8 @@ class PlainRowsTest {
         String history = drawn(50, ExportFormat.JSONL);
         assertNotEquals(0, plain(history), "rows that were read as bytes");
         assertEquals(0, plain(spaced(history)));
-        assertEquals(plain(history), plain(drawn(50, ExportFormat.EDN)), "the same rows in EDN");
+        assertEquals(
+                plain(history) - 1, plain(drawn(50, ExportFormat.EDN)), "in EDN, the first row has the header too");
     }
 
     @ParameterizedTest
