@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -221,48 +222,31 @@ public record Scenario(
 
         /** Returns a copy whose workload ends this long after the last heal. */
         public Limits endingAfterLastHeal(Duration delay) {
-            return withAfterLastHeal(Optional.of(delay));
+            return withEnd(time, Optional.of(delay), minAcknowledged);
         }
 
         /** Returns a copy whose workload does not end before the time limit. */
         public Limits endingAtTimeLimit() {
-            return withAfterLastHeal(Optional.empty());
-        }
-
-        private Limits withAfterLastHeal(Optional<Duration> delay) {
-            return new Limits(
-                    time,
-                    delay,
-                    recovery,
-                    minAcknowledged,
-                    unavailable,
-                    maxUnavailable,
-                    maxSendLatency,
-                    traceMb,
-                    allowMissingEvidence);
+            return withEnd(time, Optional.empty(), minAcknowledged);
         }
 
         /** Returns a copy that needs another number of acknowledged sends. */
         public Limits withMinAcknowledged(int count) {
-            return new Limits(
-                    time,
-                    afterLastHeal,
-                    recovery,
-                    count,
-                    unavailable,
-                    maxUnavailable,
-                    maxSendLatency,
-                    traceMb,
-                    allowMissingEvidence);
+            return withEnd(time, afterLastHeal, count);
         }
 
         /** Returns a copy with another time limit. */
         public Limits withTime(Duration newTime) {
+            return withEnd(newTime, afterLastHeal, minAcknowledged);
+        }
+
+        /** Returns a copy with other values of the three limits that decide when the workload ends. */
+        private Limits withEnd(Duration limit, Optional<Duration> delay, int sends) {
             return new Limits(
-                    newTime,
-                    afterLastHeal,
+                    limit,
+                    delay,
                     recovery,
-                    minAcknowledged,
+                    sends,
                     unavailable,
                     maxUnavailable,
                     maxSendLatency,
@@ -438,35 +422,11 @@ public record Scenario(
     }
 
     public Scenario withTarget(String target) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.target = target);
     }
 
     public Scenario withCluster(ClusterSettings cluster) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.cluster = cluster);
     }
 
     /** Returns a copy with additional node properties. */
@@ -477,35 +437,11 @@ public record Scenario(
     }
 
     public Scenario withWorkload(WorkloadSettings workload) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.workload = workload);
     }
 
     public Scenario withLimits(Limits limits) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.limits = limits);
     }
 
     /** Returns a copy with another time limit, which also caps how long faults wait for their triggers. */
@@ -523,8 +459,7 @@ public record Scenario(
 
     /** Returns a copy with another schedule. A time limit that was the bound of the steps follows the schedule. */
     public Scenario withSchedule(Schedule other) {
-        Scenario changed = new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, requirements, other, nemesis, expected);
+        Scenario changed = copy(draft -> draft.schedule = other);
         if (!endsWithSteps()) {
             return changed;
         } else if (other.hasSteps()) {
@@ -534,74 +469,60 @@ public record Scenario(
     }
 
     public Scenario withTopics(List<TopicSpec> topics) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.topics = topics);
     }
 
     public Scenario withName(String name) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.name = name);
     }
 
     /** Returns a copy with further requirements. */
     public Scenario requiring(Requirements more) {
-        Requirements both = requirements.and(more);
-        return new Scenario(
-                name, about, target, cluster, topics, workload, limits, seed, both, schedule, nemesis, expected);
+        return copy(draft -> draft.requirements = requirements.and(more));
     }
 
     public Scenario withSeed(long seed) {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                nemesis,
-                expected);
+        return copy(draft -> draft.seed = seed);
     }
 
     /** Returns a copy without a random nemesis. */
     public Scenario withoutNemesis() {
-        return new Scenario(
-                name,
-                about,
-                target,
-                cluster,
-                topics,
-                workload,
-                limits,
-                seed,
-                requirements,
-                schedule,
-                Optional.empty(),
-                expected);
+        return copy(draft -> draft.nemesis = Optional.empty());
+    }
+
+    private Scenario copy(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return draft.build();
+    }
+
+    /** The components that a copy can change, initially those of this scenario. */
+    private final class Draft {
+        String name = name();
+        String target = target();
+        ClusterSettings cluster = cluster();
+        List<TopicSpec> topics = topics();
+        WorkloadSettings workload = workload();
+        Limits limits = limits();
+        long seed = seed();
+        Requirements requirements = requirements();
+        Schedule schedule = schedule();
+        Optional<NemesisSpec> nemesis = nemesis();
+
+        Scenario build() {
+            return new Scenario(
+                    name,
+                    about,
+                    target,
+                    cluster,
+                    topics,
+                    workload,
+                    limits,
+                    seed,
+                    requirements,
+                    schedule,
+                    nemesis,
+                    expected);
+        }
     }
 }
