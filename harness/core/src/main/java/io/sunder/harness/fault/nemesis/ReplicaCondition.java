@@ -3,6 +3,7 @@ package io.sunder.harness.fault.nemesis;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.nemesis.RunProgress.ReplicaReport;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A broker has a certain part in a partition.
+ * A broker has a certain part in a partition. The metadata lists a broker as a leader or in the ISR for seconds after
+ * it has failed, so these two states also need the confirmation of the brokers themselves.
  *
  * @param node an id, or a name. If the name has several brokers, each must be in the state.
  */
@@ -47,7 +49,7 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
 
     @Override
     public Watch watch(RunState run) {
-        return new ReplicaWatch(run, run.roles());
+        return new ReplicaWatch(run);
     }
 
     @Override
@@ -61,15 +63,22 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
         private final OptionalInt firstLeader;
         private List<Integer> ids = List.of();
 
-        ReplicaWatch(RunState run, Roles roles) {
+        /** The lowest log end offset that a leader has reported to this watch. */
+        private long offsetToReach = Long.MAX_VALUE;
+
+        /** Why the brokers did not confirm the metadata at the last poll. */
+        private Optional<String> objection = Optional.empty();
+
+        ReplicaWatch(RunState run) {
             this.run = run;
-            this.roles = roles;
+            this.roles = run.roles();
             this.firstLeader = roles.leader(partition);
         }
 
         @Override
         public Optional<String> poll() {
             ids = run.nodesOf(node);
+            objection = Optional.empty();
             OptionalInt leader = roles.leader(partition);
             List<Integer> isr = roles.isr(partition);
             if (ids.isEmpty() || leader.isEmpty() || isr.isEmpty()) {
@@ -80,13 +89,38 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
                 case IN_ISR -> isr.contains(id);
                 case LEADER -> id == leader.getAsInt();
             });
-            if (!holds) {
+            if (holds && state != State.OUT_OF_ISR) {
+                objection = ids.stream()
+                        .flatMap(id -> objection(id, leader.getAsInt()).stream())
+                        .findFirst();
+            }
+            if (!holds || objection.isPresent()) {
                 return Optional.empty();
             }
             return Optional.of(
                     state == State.LEADER
                             ? brokers() + " leads " + partition
                             : "the ISR of " + partition + " is " + isr);
+        }
+
+        /** Asks the broker, and then its leader. Returns empty if both see it in the ISR, and it has caught up. */
+        private Optional<String> objection(int id, int leader) {
+            Optional<ReplicaReport> own = confirmation(id, id, leader);
+            Optional<ReplicaReport> leaders = id == leader || own.isEmpty() ? own : confirmation(leader, id, leader);
+            if (own.isEmpty() || leaders.isEmpty()) {
+                return Optional.of("broker " + (own.isEmpty() ? id : leader) + " does not confirm it");
+            }
+            offsetToReach = Math.min(offsetToReach, leaders.get().logEnd().orElse(Long.MAX_VALUE));
+            return own.get().logEnd().orElse(Long.MAX_VALUE) < offsetToReach
+                    ? Optional.of("broker " + id + " has not caught up")
+                    : Optional.empty();
+        }
+
+        private Optional<ReplicaReport> confirmation(int asked, int id, int leader) {
+            return run.progress()
+                    .ask(asked, partition)
+                    .filter(report -> report.leader().equals(OptionalInt.of(leader))
+                            && report.isr().contains(id));
         }
 
         private String brokers() {
@@ -107,6 +141,8 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
             } else if (!roles.replicas(partition).isEmpty()
                     && !roles.replicas(partition).containsAll(ids)) {
                 return Optional.of("its replicas are " + roles.replicas(partition));
+            } else if (objection.isPresent()) {
+                return Optional.of(run.describe(partition) + ", but " + objection.get());
             } else if (state == State.LEADER && leader.isPresent() && !leader.equals(firstLeader)) {
                 return Optional.of("broker " + leader.getAsInt() + " was elected");
             }

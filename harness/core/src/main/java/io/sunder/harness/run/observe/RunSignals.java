@@ -4,10 +4,13 @@ import io.sunder.harness.fault.nemesis.RunProgress;
 import io.sunder.harness.link.trace.EventFeed;
 import io.sunder.harness.link.trace.TraceRecorder;
 import io.sunder.harness.run.admin.Brokers;
+import io.sunder.histories.history.PartitionName;
 import io.sunder.workloads.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -57,6 +60,14 @@ public final class RunSignals implements RunProgress, AutoCloseable {
         return leaderEnd.isEmpty() || known == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, leaderEnd.getAsLong() - known));
+    }
+
+    @Override
+    public synchronized Optional<ReplicaReport> ask(int broker, String partition) {
+        return Optional.ofNullable(probes.get(broker))
+                .flatMap(probe -> probe.describe(List.of(PartitionName.topicOf(partition))))
+                .map(views -> views.get(partition))
+                .map(view -> new ReplicaReport(view.leader(), view.isr(), end(partition, broker)));
     }
 
     @Override

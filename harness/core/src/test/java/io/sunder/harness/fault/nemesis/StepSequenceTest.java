@@ -19,7 +19,9 @@ import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.NemesisEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -44,6 +46,13 @@ class StepSequenceTest {
     private int leader = 1;
     private List<Integer> isr = List.of(1, 2, 3);
     private long acknowledged;
+
+    /** The log end offsets of the brokers that answer. */
+    private final Map<Integer, Long> logEnds = new HashMap<>(Map.of(1, 0L, 2, 0L, 3, 0L));
+
+    /** The ISR of the brokers that differ from the observed one. */
+    private final Map<Integer, List<Integer>> ownIsr = new HashMap<>();
+
     private Runnable onInjection = () -> {};
 
     @AfterEach
@@ -145,6 +154,52 @@ class StepSequenceTest {
         assertThat(events).containsExactly("1050 a [2]", "2050 a end");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"in-isr", "leader"})
+    void aBrokerThatIsStillStartingIsNotBackAlthoughTheMetadataListsIt(String state) {
+        onInjection = () -> logEnds.remove(1);
+        start("{id: a, kill: old}, {heal: old}, {wait: {" + state + ": old}}, {id: b, kill: 2}");
+        clock.runUntilMs(2000);
+        logEnds.put(1, 0L);
+        clock.runUntilMs(3000);
+
+        assertThat(events).contains("2050 b [2]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aFollowerIsNotBackWhileItOrItsLeaderKnowsBetterThanTheObserver(int informed) {
+        ownIsr.put(informed, List.of(1, 3));
+        start("{pause: 2, for: 1s}, {wait: {in-isr: {node: 2, partition: orders-0}}}, {id: b, kill: 1}");
+        clock.runUntilMs(2000);
+        ownIsr.clear();
+        clock.runUntilMs(3000);
+
+        assertThat(events).contains("2050 b [1]");
+    }
+
+    @Test
+    void aFollowerIsBackWhenItHasWhatTheLeaderHadAtTheBeginningOfTheWait() {
+        logEnds.putAll(Map.of(1, 100L, 2, 40L));
+        start("{cut: 2-to-1, for: 1s}, {wait: {in-isr: {node: 2, partition: orders-0}}}, {id: b, kill: 1}");
+        clock.runUntilMs(1500);
+        logEnds.putAll(Map.of(1, 150L, 2, 99L));
+        clock.runUntilMs(2000);
+        logEnds.putAll(Map.of(1, 200L, 2, 100L));
+        clock.runUntilMs(3000);
+
+        assertThat(events).contains("2050 b [1]");
+    }
+
+    @Test
+    void aWaitSaysThatABrokerDoesNotConfirmTheMetadata() {
+        logEnds.remove(1);
+        start("{pause: old}, {wait: {leader: old}, within: 2s}");
+        clock.runUntilMs(3000);
+
+        assertThat(untested).singleElement().asString().endsWith("but broker 1 does not confirm it");
+    }
+
     @Test
     void aWaitSeesTheChangeThatTheFaultBeforeItHasCaused() {
         onInjection = () -> leader = 3;
@@ -235,7 +290,21 @@ class StepSequenceTest {
                 scenario.schedule().entries(),
                 (fault, random) -> prepare(fault.mapSelectors(node -> Selector.of(node.resolve(roles, random.get())))),
                 roles,
-                () -> acknowledged,
+                new RunProgress() {
+                    @Override
+                    public long acknowledged() {
+                        return acknowledged;
+                    }
+
+                    @Override
+                    public Optional<ReplicaReport> ask(int broker, String partition) {
+                        return Optional.ofNullable(logEnds.get(broker))
+                                .map(end -> new ReplicaReport(
+                                        OptionalInt.of(leader),
+                                        ownIsr.getOrDefault(broker, isr),
+                                        OptionalLong.of(end)));
+                    }
+                },
                 new FaultScheduler.EventLog() {
                     @Override
                     public void record(FaultEvent event) {
