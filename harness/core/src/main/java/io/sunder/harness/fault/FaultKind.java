@@ -69,6 +69,11 @@ public record FaultKind(
         return key.name();
     }
 
+    /** Returns whether the injection is the whole fault: its heal undoes nothing, and so has no sentence. */
+    public boolean isInstantaneous() {
+        return wording.healed().isEmpty();
+    }
+
     /** Returns a one-line description, with the fault's keys. */
     public String description() {
         return key.description() + (needsSimulation ? " (only in simulation)" : "");

@@ -18,7 +18,8 @@ public final class ScenarioWarnings {
     public static List<String> of(Scenario scenario, Target target) {
         return Stream.of(
                         misdirectedLinks(scenario, target),
-                        RedrawnRoles.in(scenario).map(warning -> scenario.name() + ": " + warning),
+                        Stream.concat(RedrawnRoles.in(scenario), TrivialSteps.in(scenario.schedule()))
+                                .map(warning -> scenario.name() + ": " + warning),
                         unknownIds(scenario),
                         unusedRemoteStorage(scenario).stream())
                 .flatMap(warnings -> warnings)

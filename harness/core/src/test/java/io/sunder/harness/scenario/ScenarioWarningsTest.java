@@ -27,6 +27,44 @@ class ScenarioWarningsTest {
         return ScenarioWarnings.of(scenario, Target.parse(scenario.target()));
     }
 
+    private static List<String> warningsOfSteps(String steps) {
+        return warnings(ScenarioFile.parse(
+                "s.yaml",
+                named("nodes: {old: leader(P), other: not(old), slow: isr-follower(P)}\nfaults: [" + steps + "]")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {kill: leader(P), for: 5s}, {wait: {leader: old}}     | first use of this name
+            {kill: leader(P), for: 5s}, {wait: {in-isr: old}}     | first use of this name
+            {kill: old, for: 5s}, {wait: {in-isr: slow}}          | first use of this name
+            {wait: 1s}, {isolate: old}                            | healed as soon as it is injected
+            {at: 1s, pause: 2, for: 1s}, {kill: old}              | healed as soon as it is injected
+            {wait: 1s}, {at: 5s, isolate: old}                    | healed as soon as it is injected
+            """)
+    void warnsOfAStepThatTestsNothing(String steps, String warning) {
+        assertThat(warningsOfSteps(steps)).singleElement().asString().contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{kill: old, for: 5s}, {wait: {leader: old}}",
+                "{kill: other, for: 5s}, {wait: {leader: old}}",
+                "{wait: {leader: old}}, {kill: leader(P), for: 5s}, {wait: {in-isr: old}}",
+                "{when: {event: {is: election, leader: old}}, pause: 2, for: 1s}, {wait: {leader: old}}",
+                "{kill: old}, {wait: {leader: slow}}",
+                "{wait: 1s}, {isolate: old, for: 2s}",
+                "{wait: 1s}, {kill: old, until: recovered}",
+                "{wait: 1s}, {elect: {partition: P, leader: slow}}",
+                "{wait: 1s}, {rolling-restart: brokers}",
+                "{at: 9s, pause: 2, for: 1s}, {at: 1s, pause: 3, for: 1s}, {kill: old}",
+                "{at: 1s, kill: old}"
+            })
+    void acceptsStepsThatTestSomething(String steps) {
+        assertThat(warningsOfSteps(steps)).isEmpty();
+    }
+
     @Test
     void remoteStorageNeedsATieredTopicToBeTested() {
         String enabled = "properties: {remote.log.storage.system.enable: true}";

@@ -23,11 +23,6 @@ public sealed interface Anchor {
         return Duration.ZERO;
     }
 
-    /** Returns the protocol event that this anchor waits for, if any. */
-    default Optional<EventCondition> event() {
-        return Optional.empty();
-    }
-
     /** Returns an anchor that waits for no other fault, given the time at which this one led to an injection. */
     default Anchor withoutAwaitedFault(Duration injected) {
         return new At(injected);
@@ -88,11 +83,6 @@ public sealed interface Anchor {
         @Override
         public Duration earliestTime() {
             return notBefore;
-        }
-
-        @Override
-        public Optional<EventCondition> event() {
-            return condition instanceof EventCondition event ? Optional.of(event) : Optional.empty();
         }
 
         /** An event is kept, because the fault may aim at its nodes. */

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** A condition of a run that can trigger a fault. {@code toString} describes it for messages. */
 public sealed interface Condition
@@ -34,6 +35,11 @@ public sealed interface Condition
                 EventCondition {
     /** Returns the condition as it is written in a schedule, as a mutable mapping with one entry. */
     Map<String, Object> yaml();
+
+    /** Returns the selectors of the condition, which include each name that it binds. */
+    default Stream<Selector> selectors() {
+        return Stream.empty();
+    }
 
     /** Returns the id of the fault that this condition refers to, if any. */
     default Optional<String> awaitedFault() {
@@ -285,6 +291,11 @@ public sealed interface Condition
         public Map<String, Object> yaml() {
             Optional<Object> id = replica.map(Selector::yaml);
             return YamlMapping.of("lag", YamlMapping.of("partition", partition, "over", over, "replica", id));
+        }
+
+        @Override
+        public Stream<Selector> selectors() {
+            return replica.stream();
         }
 
         @Override

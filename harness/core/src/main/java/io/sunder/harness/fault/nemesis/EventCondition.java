@@ -3,6 +3,7 @@ package io.sunder.harness.fault.nemesis;
 import static io.sunder.harness.io.yaml.KeySyntax.key;
 
 import io.sunder.harness.fault.ClusterNames;
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.ScalarSyntax;
@@ -71,6 +72,13 @@ public record EventCondition(EventFilter filter, int nth, Optional<After> after,
         return after.map(After::condition)
                 .filter(EventCondition.class::isInstance)
                 .map(EventCondition.class::cast);
+    }
+
+    @Override
+    public Stream<Selector> selectors() {
+        return Stream.concat(
+                filter.names().values().stream(),
+                after.stream().flatMap(start -> start.condition().selectors()));
     }
 
     @Override

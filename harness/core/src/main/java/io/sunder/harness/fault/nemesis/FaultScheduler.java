@@ -286,7 +286,7 @@ public final class FaultScheduler implements AutoCloseable {
     }
 
     private boolean awaitsAllHealed(FaultSpec spec) {
-        return (spec.anchor() instanceof Anchor.On on && on.condition() instanceof Condition.AllHealed)
+        return spec.awaited().filter(Condition.AllHealed.class::isInstance).isPresent()
                 || spec.anchor().awaitedFault().stream()
                         .flatMap(id -> scheduled.stream()
                                 .map(ScheduledFault::spec)

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A fault of a schedule.
@@ -60,14 +61,24 @@ public record FaultSpec(
         return lastsToTheEnd() && !fault.endsByItself();
     }
 
+    /** Returns whether the end of the steps heals the fault, unless a step has healed it. */
+    public boolean isHealedAfterSteps() {
+        return isOpenEnded() && !untilRecovered;
+    }
+
     @Override
     public boolean isStep() {
         return anchor instanceof Anchor.Step;
     }
 
     @Override
-    public Optional<EventCondition> event() {
-        return anchor.event();
+    public Optional<Condition> awaited() {
+        return anchor instanceof Anchor.On on ? Optional.of(on.condition()) : Optional.empty();
+    }
+
+    @Override
+    public Stream<Selector> selectors() {
+        return Stream.concat(ScheduleEntry.super.selectors(), fault.selectors().stream());
     }
 
     /** Returns whether the fault is injected before the nodes start. */
@@ -77,10 +88,10 @@ public record FaultSpec(
 
     /** Returns the fault in which each {@code event(ROLE)} that must be an instance is replaced by that instance. */
     public Fault withInstancesOfEvent() {
-        return fault.mapSelectors(selector -> selector.mapEventRoles(role -> anchor.event()
-                .flatMap(event -> event.filter().instance(role))
-                .<Selector>map(InstanceSelector::new)
-                .orElse(new EventSelector(role))));
+        return fault.mapSelectors(selector -> selector.mapEventRoles(
+                role -> event().flatMap(event -> event.filter().instance(role))
+                        .<Selector>map(InstanceSelector::new)
+                        .orElse(new EventSelector(role))));
     }
 
     /** Returns everything that the fault may do. */

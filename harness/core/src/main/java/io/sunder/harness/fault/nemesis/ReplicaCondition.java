@@ -3,6 +3,7 @@ package io.sunder.harness.fault.nemesis;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector;
+import io.sunder.harness.fault.Selector.PartitionRole;
 import io.sunder.harness.fault.nemesis.RunProgress.ReplicaReport;
 import io.sunder.harness.io.yaml.YamlMapping;
 import io.sunder.harness.io.yaml.YamlValue;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * A broker has a certain part in a partition. The metadata lists a broker as a leader or in the ISR for seconds after
@@ -36,6 +38,19 @@ public record ReplicaCondition(State state, Selector node, String partition) imp
         return node.definition() instanceof Selector.ByPartitionRole role
                 ? Optional.of(role.partition())
                 : Optional.empty();
+    }
+
+    /** Returns whether the node is a name whose role implies the state, so that it holds when the name is bound. */
+    public boolean followsFromRole() {
+        return node.definition() instanceof Selector.ByPartitionRole named
+                && named.partition().equals(partition)
+                && ((named.role() == PartitionRole.LEADER && state != State.OUT_OF_ISR)
+                        || (named.role() == PartitionRole.ISR_FOLLOWER && state == State.IN_ISR));
+    }
+
+    @Override
+    public Stream<Selector> selectors() {
+        return Stream.of(node);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.sunder.harness.fault.nemesis;
 
+import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.DurationText;
 import io.sunder.harness.io.yaml.YamlMapping;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One item of a scenario's {@code faults}: a fault, a wait or a heal. */
 public sealed interface ScheduleEntry permits FaultSpec, ScheduleEntry.Sleep, ScheduleEntry.Wait, ScheduleEntry.Heal {
@@ -17,9 +19,19 @@ public sealed interface ScheduleEntry permits FaultSpec, ScheduleEntry.Sleep, Sc
         return true;
     }
 
+    /** Returns the condition that the entry waits for, if any. */
+    default Optional<Condition> awaited() {
+        return Optional.empty();
+    }
+
     /** Returns the protocol event that the entry waits for, if any. */
     default Optional<EventCondition> event() {
-        return Optional.empty();
+        return awaited().filter(EventCondition.class::isInstance).map(EventCondition.class::cast);
+    }
+
+    /** Returns the nodes, roles and names that the entry refers to. */
+    default Stream<Selector> selectors() {
+        return awaited().stream().flatMap(Condition::selectors);
     }
 
     /** Returns the subject of a message about the entry, such as {@code the fault 'f1' (kill)}. */
@@ -56,8 +68,8 @@ public sealed interface ScheduleEntry permits FaultSpec, ScheduleEntry.Sleep, Sc
         }
 
         @Override
-        public Optional<EventCondition> event() {
-            return condition instanceof EventCondition event ? Optional.of(event) : Optional.empty();
+        public Optional<Condition> awaited() {
+            return Optional.of(condition);
         }
 
         @Override

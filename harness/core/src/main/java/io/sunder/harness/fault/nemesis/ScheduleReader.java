@@ -294,7 +294,7 @@ public final class ScheduleReader {
     /** Checks that the trigger supplies each node that the fault selects with {@code event(ROLE)}. */
     private static FaultSpec requireEventRoles(FaultSpec spec, YamlValue entry) {
         Optional<ProtocolEvent.Kind> kind =
-                spec.anchor().event().map(event -> event.filter().kind());
+                spec.event().map(event -> event.filter().kind());
         for (ProtocolEvent.Role role : EventSelector.rolesIn(spec.fault().selectors())) {
             if (kind.isEmpty()) {
                 throw entry.error(

@@ -112,7 +112,7 @@ final class StepSequence {
         }
         await(() -> faultsById.values().stream().allMatch(ScheduledFault::isInjectionOver), NemesisClock.NO_DEADLINE);
         for (ScheduledFault fault : faultsById.values()) {
-            if (!stopped && fault.spec().isOpenEnded() && !fault.spec().untilRecovered()) {
+            if (!stopped && fault.spec().isHealedAfterSteps()) {
                 fault.heal();
             }
         }

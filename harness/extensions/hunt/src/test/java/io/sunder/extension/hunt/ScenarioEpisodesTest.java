@@ -99,7 +99,7 @@ class ScenarioEpisodesTest {
     }
 
     private static Stream<String> awaitedApis(Stream<FaultSpec> faults) {
-        return faults.flatMap(fault -> fault.anchor().event().stream())
+        return faults.flatMap(fault -> fault.event().stream())
                 .map(event -> event.filter().api())
                 .distinct();
     }
