@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +41,8 @@ public final class ScenarioFile {
     private static final Duration NO_TIME_LIMIT = Duration.ofDays(365);
 
     private static final String RESERVED_NAMES = "latest|[0-9]{8}T[0-9]{6}\\.[0-9]{3}Z";
+
+    private static final Pattern FILE_NAME = Pattern.compile("([^/\\\\]+)\\.ya?ml$");
 
     private ScenarioFile() {}
 
@@ -62,7 +66,7 @@ public final class ScenarioFile {
         }
     }
 
-    /** Parses a scenario. {@code source} is the file name for error messages. */
+    /** Parses a scenario. {@code source} is the file name, for error messages and as the default of {@code name}. */
     public static Scenario parse(String source, String text) {
         return parse(source, text, Overrides.NONE);
     }
@@ -108,7 +112,8 @@ public final class ScenarioFile {
         Entries written = ScenarioSyntax.FILE.entries(root);
         Entries file = asPlanned ? withPlannedSteps(written) : written;
         Optional.ofNullable(file.byKey().get("workload")).ifPresent(WorkloadParser::requireInstalled);
-        var name = errors.read(() -> name(file.required("name")));
+        var name = errors.read(
+                () -> file.find("name").map(ScenarioFile::name).orElseGet(() -> defaultName(root.source())));
         ClusterSettings cluster = cluster(file, errors);
         Optional<YamlValue> topicList = Optional.ofNullable(file.byKey().get("topics"));
         List<String> required = Optional.ofNullable(file.byKey().get("workload"))
@@ -198,6 +203,13 @@ public final class ScenarioFile {
             throw name.error("'" + name.text() + "' is reserved for run directories; give the scenario another name");
         }
         return name.text();
+    }
+
+    /** Returns the name of a file without its extension, with a hyphen for each character that a name cannot have. */
+    private static String defaultName(String source) {
+        Matcher file = FILE_NAME.matcher(source);
+        String name = file.find() ? file.group(1).replaceAll("[^\\w.-]", "-") : "";
+        return isValidName(name) ? name : "unnamed";
     }
 
     private static String target(YamlValue value) {

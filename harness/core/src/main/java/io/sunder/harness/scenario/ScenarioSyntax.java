@@ -83,8 +83,10 @@ public final class ScenarioSyntax {
             .toList());
 
     static final MappingSyntax FILE = MappingSyntax.of(
-            key("name", NAME, "The scenario's name, and that of the directory that holds its runs.")
-                    .orElse("unnamed"),
+            key(
+                    "name",
+                    NAME,
+                    "The scenario's name, and that of the directory that holds its runs. By default, the file's name."),
             key("about", ScalarSyntax.TEXT, "A description.").withSynonyms("description"),
             key("target", TARGET, "The system under test: kafka:VERSION, kafka-home:DIR, a target file, and others.")
                     .orElse("kafka")

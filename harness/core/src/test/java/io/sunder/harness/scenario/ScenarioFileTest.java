@@ -1,5 +1,6 @@
 package io.sunder.harness.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -422,5 +423,17 @@ class ScenarioFileTest {
         assertEquals(
                 new ElectFault.ByType("orders-0", ElectFault.Type.PREFERRED),
                 fault("elect: {partition: orders-0, type: preferred}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tests/lost-write.yaml | seed: 1     | lost-write
+            a.b/KAFKA 42.v2.yml   | seed: 1     | KAFKA-42.v2
+            tests/lost-write.yaml | name: other | other
+            latest.yaml           | seed: 1     | unnamed
+            settings of a test    | seed: 1     | unnamed
+            """)
+    void theNameOfTheFileIsTheDefaultName(String source, String text, String name) {
+        assertThat(ScenarioFile.parse(source, text).name()).isEqualTo(name);
     }
 }

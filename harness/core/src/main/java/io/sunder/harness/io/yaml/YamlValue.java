@@ -122,6 +122,10 @@ public final class YamlValue {
         }
     }
 
+    public String source() {
+        return source;
+    }
+
     public String path() {
         return path;
     }
