@@ -106,9 +106,8 @@ public final class Adaptation {
             faults.add(fitting.map(spec::withFault).orElse(spec.withAnchor(new Anchor.At(limit))));
         }
         List<FaultSpec> dropped = FaultSpec.tooLate(faults, limit);
-        dropped.forEach(spec -> spec.anchor()
-                .awaitedFault()
-                .ifPresent(other -> notes.accept(spec.id() + " is omitted: it waits for " + other)));
+        dropped.forEach(spec ->
+                spec.awaitedFault().ifPresent(other -> notes.accept(spec.id() + " is omitted: it waits for " + other)));
         faults.removeAll(dropped);
         if (faults.isEmpty() && !dropped.isEmpty()) {
             Mismatch.refuse(

@@ -63,13 +63,10 @@ public record RecordedSchedule(Scenario concrete, Scenario planned, Map<String, 
                 concrete.faults().stream().collect(Collectors.toMap(FaultSpec::id, fault -> fault));
         List<FaultSpec> remaining = planned.faults().stream()
                 .filter(fault -> !faultIds.contains(fault.id()))
-                .map(fault ->
-                        fault.anchor().awaitedFault().filter(faultIds::contains).isPresent()
-                                        && recorded.getOrDefault(fault.id(), fault)
-                                                        .anchor()
-                                                instanceof Anchor.At at
-                                ? fault.withAnchor(fault.anchor().withoutAwaitedFault(at.time()))
-                                : fault)
+                .map(fault -> fault.awaitedFault().filter(faultIds::contains).isPresent()
+                                && recorded.getOrDefault(fault.id(), fault).anchor() instanceof Anchor.At at
+                        ? fault.withAnchor(fault.anchor().withoutAwaitedFault(at.time()))
+                        : fault)
                 .toList();
         return new RecordedSchedule(
                 concrete.withFaults(concrete.faults().stream()

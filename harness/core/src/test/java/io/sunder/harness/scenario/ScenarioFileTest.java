@@ -355,8 +355,14 @@ class ScenarioFileTest {
         assertEquals(
                 List.of(
                         new Anchor.On(new Condition.IsrShrunk("orders-0"), Duration.ZERO, Duration.ofSeconds(20)),
-                        new Anchor.On(new Condition.Healed("f1"), Duration.ZERO, Duration.ofSeconds(45)),
-                        new Anchor.On(new Condition.Healed("f1"), Duration.ofSeconds(2), Duration.ofSeconds(45)),
+                        new Anchor.On(
+                                new Condition.Reached(Condition.Stage.HEALED, "f1"),
+                                Duration.ZERO,
+                                Duration.ofSeconds(45)),
+                        new Anchor.On(
+                                new Condition.Reached(Condition.Stage.HEALED, "f1"),
+                                Duration.ofSeconds(2),
+                                Duration.ofSeconds(45)),
                         new Anchor.On(new Condition.Acked(500), Duration.ZERO, Duration.ofSeconds(45)),
                         new Anchor.On(
                                 new Condition.LeaderChanged("orders-0"),

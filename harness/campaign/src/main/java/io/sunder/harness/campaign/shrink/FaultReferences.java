@@ -50,7 +50,7 @@ record FaultReferences(List<YamlValue> written, List<ScheduleEntry> entries, Fau
                 edited = withoutUnusedWords(edited, entry, heal, ids.keySet());
             } else if (entries.get(i) instanceof FaultSpec fault
                     && fault.event().isEmpty()
-                    && !fault.anchor().awaitedFault().map(ids::containsKey).orElse(true)) {
+                    && !fault.awaitedFault().map(ids::containsKey).orElse(true)) {
                 edited = atRecordedTime(edited, entry, fault);
             }
         }

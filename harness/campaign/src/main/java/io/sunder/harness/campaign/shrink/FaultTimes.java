@@ -37,7 +37,7 @@ final class FaultTimes {
     Scenario only(Scenario scenario, List<FaultSpec> faults) {
         Set<String> ids = faults.stream().map(FaultSpec::id).collect(Collectors.toSet());
         return scenario.withFaults(faults.stream()
-                .map(fault -> fault.anchor().awaitedFault().map(ids::contains).orElse(true)
+                .map(fault -> fault.awaitedFault().map(ids::contains).orElse(true)
                         ? fault
                         : fault.withAnchor(fault.anchor().withoutAwaitedFault(start(fault))))
                 .toList());

@@ -297,7 +297,7 @@ class ShrinkerTest {
         Scenario without = times.only(planned, planned.faults().subList(1, 2));
 
         assertEquals(Duration.ofMillis(4_500), times.start(without.faults().get(0)));
-        assertFalse(without.faults().get(0).anchor().awaitedFault().isPresent());
+        assertFalse(without.faults().get(0).awaitedFault().isPresent());
         assertEquals(planned, times.only(planned, planned.faults()));
     }
 }

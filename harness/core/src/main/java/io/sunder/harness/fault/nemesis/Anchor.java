@@ -13,11 +13,6 @@ public sealed interface Anchor {
     /** Writes the anchor into a fault's entry. {@code timeLimit} is the default of {@code within}. */
     void putInto(Map<String, Object> entry, Duration timeLimit);
 
-    /** Returns the id of the fault that this anchor waits for, if any. */
-    default Optional<String> awaitedFault() {
-        return Optional.empty();
-    }
-
     /** Returns the time after the start of the workload before which the fault is not injected. */
     default Duration earliestTime() {
         return Duration.ZERO;
@@ -103,13 +98,8 @@ public sealed interface Anchor {
         }
 
         @Override
-        public Optional<String> awaitedFault() {
-            return condition.awaitedFault();
-        }
-
-        @Override
         public void putInto(Map<String, Object> entry, Duration timeLimit) {
-            if (condition instanceof Condition.Healed healed) {
+            if (condition instanceof Condition.Reached healed && healed.stage() == Condition.Stage.HEALED) {
                 String fault = healed.fault();
                 entry.put("after", delay.isZero() ? fault : YamlMapping.of("fault", fault, "delay", delay));
             } else {

@@ -6,6 +6,7 @@ import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Roles;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.io.yaml.YamlMapping;
+import io.sunder.harness.io.yaml.YamlValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,9 +28,7 @@ public sealed interface Condition
                 Condition.IsrRestored,
                 Condition.LeaderChanged,
                 Condition.Lag,
-                Condition.Injected,
-                Condition.Witnessed,
-                Condition.Healed,
+                Condition.Reached,
                 Condition.AllHealed,
                 ReplicaCondition,
                 EventCondition {
@@ -322,11 +321,29 @@ public sealed interface Condition
         }
     }
 
-    /** The injection of another fault of the schedule has begun. */
-    record Injected(String fault) implements Condition {
+    /** A stage in the course of a fault. */
+    enum Stage {
+        /** Its injection has begun. */
+        INJECTED("injection", "is injected"),
+        /** It has a witness. On a busy machine, this can be seconds after it was due. */
+        WITNESSED("witness", "has taken effect"),
+        /** It has been injected and healed. */
+        HEALED("heal", "is healed");
+
+        private final String noun;
+        private final String observation;
+
+        Stage(String noun, String observation) {
+            this.noun = noun;
+            this.observation = observation;
+        }
+    }
+
+    /** Another fault of the schedule has reached a stage. */
+    record Reached(Stage stage, String fault) implements Condition {
         @Override
         public Map<String, Object> yaml() {
-            return YamlMapping.of("injected", fault);
+            return YamlMapping.of(YamlValue.keyword(stage), fault);
         }
 
         @Override
@@ -339,65 +356,25 @@ public sealed interface Condition
             return new Watch() {
                 @Override
                 public Optional<String> poll() {
-                    return run.injected(fault).map(injected -> fault + " is injected");
+                    return run.injected(fault)
+                            .filter(found -> switch (stage) {
+                                case INJECTED -> true;
+                                case WITNESSED -> found.witness().isPresent();
+                                case HEALED -> found.ended().isPresent();
+                            })
+                            .map(found -> fault + " " + stage.observation);
                 }
 
                 @Override
                 public boolean hasFired() {
-                    return !run.waiting().test(fault);
+                    return stage == Stage.INJECTED && !run.waiting().test(fault);
                 }
             };
         }
 
         @Override
         public String toString() {
-            return "the injection of " + fault;
-        }
-    }
-
-    /** Another fault of the schedule has a witness. On a busy machine, this can be seconds after it was due. */
-    record Witnessed(String fault) implements Condition {
-        @Override
-        public Map<String, Object> yaml() {
-            return YamlMapping.of("witnessed", fault);
-        }
-
-        @Override
-        public Optional<String> awaitedFault() {
-            return Optional.of(fault);
-        }
-
-        @Override
-        public Watch watch(RunState run) {
-            return () -> run.injected(fault).flatMap(InjectedFault::witness).map(text -> fault + " has taken effect");
-        }
-
-        @Override
-        public String toString() {
-            return "the witness of " + fault;
-        }
-    }
-
-    /** Another fault of the schedule has been injected and healed. */
-    record Healed(String fault) implements Condition {
-        @Override
-        public Map<String, Object> yaml() {
-            return YamlMapping.of("healed", fault);
-        }
-
-        @Override
-        public Optional<String> awaitedFault() {
-            return Optional.of(fault);
-        }
-
-        @Override
-        public Watch watch(RunState run) {
-            return () -> run.injected(fault).flatMap(InjectedFault::ended).map(end -> fault + " is healed");
-        }
-
-        @Override
-        public String toString() {
-            return "the heal of " + fault;
+            return "the " + stage.noun + " of " + fault;
         }
     }
 

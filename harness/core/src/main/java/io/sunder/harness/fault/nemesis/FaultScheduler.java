@@ -287,7 +287,7 @@ public final class FaultScheduler implements AutoCloseable {
 
     private boolean awaitsAllHealed(FaultSpec spec) {
         return spec.awaited().filter(Condition.AllHealed.class::isInstance).isPresent()
-                || spec.anchor().awaitedFault().stream()
+                || spec.awaitedFault().stream()
                         .flatMap(id -> scheduled.stream()
                                 .map(ScheduledFault::spec)
                                 .filter(other -> other.id().equals(id)))

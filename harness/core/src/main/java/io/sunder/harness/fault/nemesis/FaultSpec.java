@@ -171,8 +171,7 @@ public record FaultSpec(
                         (fault.anchor() instanceof Anchor.At at && at.time().compareTo(limit) >= 0)
                                 || (fault.anchor() instanceof Anchor.On on
                                         && on.notBefore().compareTo(limit) >= 0);
-                boolean byFault =
-                        fault.anchor().awaitedFault().map(late::contains).orElse(false);
+                boolean byFault = fault.awaitedFault().map(late::contains).orElse(false);
                 if (byClock || byFault) {
                     late.add(fault.id());
                 }

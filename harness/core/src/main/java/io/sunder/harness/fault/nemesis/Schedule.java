@@ -62,8 +62,7 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
                 if (!ids.isEmpty()) {
                     kept.add(new ScheduleEntry.Heal(ids));
                 }
-            } else if (!(entry instanceof ScheduleEntry.Wait wait
-                    && wait.condition().awaitedFault().filter(removed::contains).isPresent())) {
+            } else if (entry.awaitedFault().filter(removed::contains).isEmpty()) {
                 kept.add(entry);
             }
         }

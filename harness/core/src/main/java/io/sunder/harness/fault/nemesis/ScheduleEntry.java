@@ -24,6 +24,11 @@ public sealed interface ScheduleEntry permits FaultSpec, ScheduleEntry.Sleep, Sc
         return Optional.empty();
     }
 
+    /** Returns the id of the fault that the entry waits for, if any. */
+    default Optional<String> awaitedFault() {
+        return awaited().flatMap(Condition::awaitedFault);
+    }
+
     /** Returns the protocol event that the entry waits for, if any. */
     default Optional<EventCondition> event() {
         return awaited().filter(EventCondition.class::isInstance).map(EventCondition.class::cast);

@@ -174,12 +174,10 @@ public final class ScheduleReader {
 
     private ScheduleEntry waitStep(YamlValue entry) {
         ScheduleEntry step = StepSyntax.readWait(entry, names);
-        if (step instanceof ScheduleEntry.Wait wait) {
-            wait.condition().awaitedFault().filter(id -> !ids.contains(id)).ifPresent(id -> {
-                throw entry.error("there is no fault '" + id + "' before this wait"
-                        + (ids.isEmpty() ? "" : "; " + Suggestion.orAll(id, new TreeSet<>(ids))));
-            });
-        }
+        step.awaitedFault().filter(id -> !ids.contains(id)).ifPresent(id -> {
+            throw entry.error("there is no fault '" + id + "' before this wait"
+                    + (ids.isEmpty() ? "" : "; " + Suggestion.orAll(id, new TreeSet<>(ids))));
+        });
         return step;
     }
 

@@ -141,7 +141,7 @@ final class ScheduledFault {
                     watch.close();
                 }
                 return sleepUnlessStopped(on.delay());
-            } else if (on.awaitedFault().filter(run.orElseThrow()::wasSkipped).isPresent()) {
+            } else if (spec.awaitedFault().filter(run.orElseThrow()::wasSkipped).isPresent()) {
                 skip("its trigger never fired: " + on.condition() + ", which was not injected");
                 return false;
             } else if (clock.now().compareTo(on.within()) > 0) {

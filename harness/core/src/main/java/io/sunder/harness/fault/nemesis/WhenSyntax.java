@@ -6,13 +6,12 @@ import io.sunder.harness.fault.ClusterNames;
 import io.sunder.harness.fault.NameSyntax;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.nemesis.Condition.Acked;
-import io.sunder.harness.fault.nemesis.Condition.Healed;
-import io.sunder.harness.fault.nemesis.Condition.Injected;
 import io.sunder.harness.fault.nemesis.Condition.IsrRestored;
 import io.sunder.harness.fault.nemesis.Condition.IsrShrunk;
 import io.sunder.harness.fault.nemesis.Condition.Lag;
 import io.sunder.harness.fault.nemesis.Condition.LeaderChanged;
-import io.sunder.harness.fault.nemesis.Condition.Witnessed;
+import io.sunder.harness.fault.nemesis.Condition.Reached;
+import io.sunder.harness.fault.nemesis.Condition.Stage;
 import io.sunder.harness.io.yaml.KeySyntax;
 import io.sunder.harness.io.yaml.MappingSyntax;
 import io.sunder.harness.io.yaml.NamedSyntax;
@@ -100,10 +99,10 @@ final class WhenSyntax {
             case "in-isr" -> replica(ReplicaCondition.State.IN_ISR, value, names);
             case "leader" -> replica(ReplicaCondition.State.LEADER, value, names);
             case EVENT -> EventCondition.read(value, names);
-            case "injected" -> new Injected(value.text());
-            case "witnessed" -> new Witnessed(value.text());
+            case "injected" -> new Reached(Stage.INJECTED, value.text());
+            case "witnessed" -> new Reached(Stage.WITNESSED, value.text());
             case "faults" -> new Condition.AllHealed();
-            default -> new Healed(value.text());
+            default -> new Reached(Stage.HEALED, value.text());
         };
     }
 

@@ -118,7 +118,10 @@ public record FaultChain(List<Step> steps, boolean isLast) {
                 ? new Anchor.On(new Condition.AllHealed(), slot.start.notBefore(), Duration.ZERO, slot.start.within())
                 : slot.start;
         Anchor.On afterFirst = new Anchor.On(
-                new Condition.Injected(slot.id), slot.start.notBefore(), Duration.ZERO, slot.start.within());
+                new Condition.Reached(Condition.Stage.INJECTED, slot.id),
+                slot.start.notBefore(),
+                Duration.ZERO,
+                slot.start.within());
         // The awaited event may be a consequence of the first fault's heal.
         Duration laterWait = MAX_WAIT.plus(steps.get(0).duration.orElse(Duration.ZERO));
         List<FaultSpec> specs = new ArrayList<>();

@@ -105,7 +105,7 @@ class FaultSchedulerTest {
     void aFaultCanWaitForAllThatDoNotDependOnIt() {
         start(
                 on("last", new Condition.AllHealed(), FOREVER),
-                on("dependent", new Condition.Injected("last"), FOREVER),
+                on("dependent", new Condition.Reached(Condition.Stage.INJECTED, "last"), FOREVER),
                 at("early", 0, 200),
                 at("late", 500, 220));
         clock.runUntilMs(1000);
@@ -156,7 +156,7 @@ class FaultSchedulerTest {
             schedule.add(at("slow" + i, 0, 500));
         }
         schedule.add(at("punctual", 1500, 200));
-        schedule.add(on("follower", new Condition.Healed("punctual"), FOREVER));
+        schedule.add(on("follower", new Condition.Reached(Condition.Stage.HEALED, "punctual"), FOREVER));
         hooks.put(slowMethod, () -> clock.sleep(Duration.ofSeconds(6)));
         start(schedule.toArray(FaultSpec[]::new));
         clock.runUntilMs(1000);
@@ -294,7 +294,7 @@ class FaultSchedulerTest {
     @Test
     void aFailedHealIsRetriedAndTheFaultEndsOnlyWhenItSucceeds() {
         throwOnce("heal", new FaultException("no controller"));
-        start(at("f1", 0, 50), on("second", new Condition.Healed("f1"), FOREVER));
+        start(at("f1", 0, 50), on("second", new Condition.Reached(Condition.Stage.HEALED, "f1"), FOREVER));
         clock.runUntilMs(5000);
 
         assertEquals(List.of("0 begin", "50 heal", "2050 heal", "2050 begin"), calls);
@@ -420,7 +420,9 @@ class FaultSchedulerTest {
 
     @Test
     void aTriggerThatDoesNotFireInTimeSkipsTheFaultAndItsDependents() {
-        start(on("second", new Condition.Healed("f1"), FOREVER), on("f1", new Condition.Acked(500), 100));
+        start(
+                on("second", new Condition.Reached(Condition.Stage.HEALED, "f1"), FOREVER),
+                on("f1", new Condition.Acked(500), 100));
         clock.runUntilMs(1000);
 
         assertEquals(List.of("150 f1 begin", "150 f1 end", "200 second begin", "200 second end"), events);
@@ -440,7 +442,7 @@ class FaultSchedulerTest {
 
     @Test
     void aFaultCanWaitForTheWitnessOfAnother() {
-        start(on("second", new Condition.Witnessed("f1"), FOREVER), at("f1", 0, FOREVER));
+        start(on("second", new Condition.Reached(Condition.Stage.WITNESSED, "f1"), FOREVER), at("f1", 0, FOREVER));
         clock.runUntilMs(320);
         hasEffect = true;
         clock.runUntilMs(1000);

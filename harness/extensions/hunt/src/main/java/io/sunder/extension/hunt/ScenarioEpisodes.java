@@ -280,7 +280,9 @@ final class ScenarioEpisodes implements Episodes {
             Duration duration = step.duration().orElse(Duration.ofMillis(planned.durationMs()));
             Condition start = faults.isEmpty()
                     ? new Condition.Acked(1)
-                    : new Condition.Healed(faults.get(faults.size() - 1).id());
+                    : new Condition.Reached(
+                            Condition.Stage.HEALED,
+                            faults.get(faults.size() - 1).id());
             boolean stalled =
                     faults.stream().anyMatch(earlier -> earlier.effects().include(Effect.CRASH));
             Duration maxWait = stalled ? ScenarioTemplates.SESSION_EXPIRY : MAX_EVENT_WAIT;
@@ -292,7 +294,8 @@ final class ScenarioEpisodes implements Episodes {
             String id = idPrefix + (faults.size() + 1);
             faults.add(new FaultSpec(id, anchor, duration, step.fault(), true));
             for (Step later : steps.subList(1, steps.size())) {
-                Anchor after = new Anchor.On(new Condition.Injected(id), later.delay(), UNBOUNDED);
+                Anchor after =
+                        new Anchor.On(new Condition.Reached(Condition.Stage.INJECTED, id), later.delay(), UNBOUNDED);
                 faults.add(new FaultSpec(
                         idPrefix + (faults.size() + 1), after, later.duration().orElse(duration), later.fault(), true));
                 latestEnd = latestEnd.plus(later.delay());
