@@ -242,6 +242,15 @@ class PartSearchTest {
     }
 
     @Test
+    void aFileWithoutANameKeepsTheNameThatItHadFromItsPath() {
+        String text = "faults: [{kill: 1, for: 1s}] # a bounce\n";
+        Scenario requested = ScenarioFile.parse("tests/bounce.yaml", text);
+
+        assertThat(WrittenScenario.of(text, requested, requested).orElseThrow().without(Set.of(), Map.of(), 1))
+                .contains(text, "name: bounce\n");
+    }
+
+    @Test
     void aGeneratedFileAndOneWithAliasesAreNotEdited() {
         Scenario zones = WrittenScenario.parse(ZONES);
         String aliases = "name: s\ntopics: [{name: a, config: &c {segment.ms: 100}}, {name: b, config: *c}]\n";
