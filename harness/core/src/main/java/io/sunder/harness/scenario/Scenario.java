@@ -78,6 +78,15 @@ public record Scenario(
                 && limits.time().equals(boundOfSteps());
     }
 
+    /** Returns how long the workload is expected to run. Waits for conditions add to that. */
+    public Duration expectedTime() {
+        return limits.afterLastHeal()
+                .filter(any -> schedule.hasSteps() && nemesis.isEmpty())
+                .map(schedule.plannedTime()::plus)
+                .filter(planned -> planned.compareTo(limits.time()) < 0)
+                .orElse(limits.time());
+    }
+
     private Duration boundOfSteps() {
         return Limits.DEFAULT_TIME
                 .plus(schedule.longestTime(cluster.defaults().roleTimeout()))

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.lang3.ObjectUtils;
 
 /**
  * The {@code nodes} and the {@code faults} of a scenario, each in the written order.
@@ -68,6 +69,24 @@ public record Schedule(List<NamedSelector> nodes, List<ScheduleEntry> entries) {
         }
         kept.addAll(unplaced.values());
         return new Schedule(nodes, kept);
+    }
+
+    /** Returns when the last entry is over if no condition has to be waited for. */
+    public Duration plannedTime() {
+        Duration end = Duration.ZERO;
+        Duration last = Duration.ZERO;
+        for (ScheduleEntry entry : entries) {
+            if (entry instanceof ScheduleEntry.Sleep sleep) {
+                end = end.plus(sleep.time());
+            } else if (entry instanceof ScheduleEntry.Wait wait) {
+                end = end.plus(wait.delay());
+            } else if (entry instanceof FaultSpec fault) {
+                end = (fault.isStep() ? end : fault.anchor().earliestTime())
+                        .plus(fault.lastsToTheEnd() ? Duration.ZERO : fault.duration());
+            }
+            last = ObjectUtils.max(last, end);
+        }
+        return last;
     }
 
     /**

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
  * The status of a run in progress, formatted as a status area for a terminal or as one line for a log.
  *
  * @param elapsed the time since the workload started
- * @param limit the workload's time limit
+ * @param expected how long the workload is expected to run
  * @param sends the sends completed so far
  * @param polls the polls completed so far
  * @param faults the active faults
  */
 public record LiveStatus(
         Duration elapsed,
-        Duration limit,
+        Duration expected,
         Tally sends,
         Tally polls,
         List<PartitionStatus> partitions,
@@ -56,6 +56,12 @@ public record LiveStatus(
                 Duration.ZERO, Duration.ZERO, new Tally(0, 0, 0), new Tally(0, 0, 0), List.of(), List.of());
     }
 
+    /** Returns a text such as {@code 12 s of about 20 s}, or only {@code 25 s} once the expected time has passed. */
+    public static String progress(Duration elapsed, Duration expected) {
+        return elapsed.toSeconds() + " s"
+                + (elapsed.compareTo(expected) < 0 ? " of about " + expected.toSeconds() + " s" : "");
+    }
+
     /** Formats the status as one line, which shows that the run is alive. */
     String line() {
         String active = faults.stream().map(ActiveFault::kind).distinct().collect(Collectors.joining(", "));
@@ -66,9 +72,8 @@ public record LiveStatus(
     /** Formats the time, rates, faults and partitions. Unhealthy partitions come first, in case of truncation. */
     List<ScreenLine> screen(LiveStatus before) {
         List<ScreenLine> lines = new ArrayList<>();
-        Duration left = elapsed.compareTo(limit) < 0 ? limit.minus(elapsed) : Duration.ZERO;
-        lines.add(Colour.BOLD.of(Console.bar(elapsed.toMillis(), limit.toMillis()) + " " + elapsed.toSeconds()
-                + " s, at most " + left.toSeconds() + " s left"));
+        lines.add(Colour.BOLD.of(
+                Console.bar(elapsed.toMillis(), expected.toMillis()) + " " + progress(elapsed, expected)));
         lines.add(Colour.PLAIN.of("sends     " + tally(LiveStatus::sends, before)));
         lines.add(Colour.PLAIN.of("polls     " + tally(LiveStatus::polls, before)));
         for (ActiveFault fault : faults) {

@@ -261,7 +261,7 @@ public final class WorkloadPhase {
         }
         return new LiveStatus(
                 time.elapsed(),
-                scenario.limits().time(),
+                scenario.expectedTime(),
                 tally(workload.stats().send()),
                 tally(workload.stats().poll()),
                 observer.view().toLiveStatus(),

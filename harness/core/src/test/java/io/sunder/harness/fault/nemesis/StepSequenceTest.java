@@ -253,6 +253,15 @@ class StepSequenceTest {
     }
 
     @Test
+    void theExpectedTimeOmitsTheLimitsOfWaits() {
+        Scenario scenario = scenario("{wait: 2s}, {id: a, kill: 1}, {wait: {witnessed: a}, within: 1m},"
+                + " {pause: 2, for: 3s}, {heal: a}");
+
+        assertThat(scenario.expectedTime())
+                .isEqualTo(scenario.limits().afterLastHeal().orElseThrow().plusSeconds(5));
+    }
+
+    @Test
     void aRemovedFaultTakesItsWaitsAndHealsWithIt() {
         Scenario scenario = scenario("{id: a, kill: 1}, {wait: {witnessed: a}}, {id: b, pause: 2}, {heal: all}");
 

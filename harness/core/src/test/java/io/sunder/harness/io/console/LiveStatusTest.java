@@ -22,7 +22,7 @@ class LiveStatusTest {
     void theScreenHasALineForEachFaultAndPartitionTroubleFirst() {
         assertEquals(
                 List.of(
-                        "[######------------------] 12 s, at most 36 s left",
+                        "[######------------------] 12 s of about 48 s",
                         "sends     6,000 (500/s) failed 1 unknown 2",
                         "polls     9 (0/s)",
                         "fault     kill on broker 1, for 3 s",
@@ -31,6 +31,11 @@ class LiveStatusTest {
                 status(12, 6_000).screen(status(10, 5_000)).stream()
                         .map(ScreenLine::text)
                         .toList());
+    }
+
+    @Test
+    void anExpectedTimeThatHasPassedIsNotShown() {
+        assertEquals("25 s", LiveStatus.progress(Duration.ofSeconds(25), Duration.ofSeconds(20)));
     }
 
     private static LiveStatus status(int seconds, long acknowledged) {

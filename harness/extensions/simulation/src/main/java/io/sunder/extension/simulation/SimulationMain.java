@@ -4,6 +4,7 @@ import io.sunder.extension.simulation.runtime.WorkerLoop;
 import io.sunder.extension.simulation.runtime.WorkerMessage;
 import io.sunder.extension.simulation.runtime.WorkerRequest;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.io.console.LiveStatus;
 import io.sunder.harness.run.ScenarioRun;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.phase.ScheduleEnd;
@@ -58,13 +59,13 @@ public final class SimulationMain {
 
     /** Reports the virtual time instead of the live status, which would scroll by too fast to be read. */
     private static final class ReportingProgress extends ScheduleEnd {
-        private final Duration limit;
+        private final Duration expected;
         private final Consumer<String> progress;
         private long reportedSeconds;
 
         ReportingProgress(Scenario scenario, Consumer<String> progress) {
             super(scenario);
-            this.limit = scenario.limits().time();
+            this.expected = scenario.expectedTime();
             this.progress = progress;
         }
 
@@ -72,7 +73,7 @@ public final class SimulationMain {
         public boolean isOver(Duration elapsed) {
             if (elapsed.toSeconds() > reportedSeconds) {
                 reportedSeconds = elapsed.toSeconds();
-                progress.accept("simulated " + reportedSeconds + " s of at most " + limit.toSeconds() + " s");
+                progress.accept("simulated " + LiveStatus.progress(elapsed, expected));
             }
             return super.isOver(elapsed);
         }
