@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,15 +91,14 @@ public final class HistoryCheck {
      * @param maxExamples the maximum number of examples of each kind and class; all findings are counted
      */
     public static Verdict check(HistorySource source, int maxExamples) {
-        return check(source, maxExamples, (history, verdict) -> {});
+        return checked(source, maxExamples).verdict();
     }
 
-    static Verdict check(HistorySource source, int maxExamples, BiConsumer<HistoryIndex, Verdict> afterCheck) {
+    static CheckedHistory checked(HistorySource source, int maxExamples) {
         TraceFile trace = TraceFile.of(source).preloaded();
         HistoryIndex history = HistoryIndex.of(source);
-        Verdict verdict = verdict(source, history, new Checkers(history, trace, maxExamples, Optional.empty()));
-        afterCheck.accept(history, verdict);
-        return verdict;
+        Checkers checkers = new Checkers(history, trace, maxExamples, Optional.empty());
+        return finished(source, history, checkers, checkers.checkPartitions(partition -> true, true));
     }
 
     /**
@@ -146,12 +144,13 @@ public final class HistoryCheck {
                         CheckResult.merge(partitions.values()).limited(Findings.DEFAULT_EXAMPLES)),
                 history,
                 checkers.trace()));
-        Verdict verdict = verdict(source.name(), history, checkers.checkRun(partitions));
-        return new CheckedHistory(verdict, history, checkers.trace(), checkers.matches(), checkers.locations());
+        return finished(source, history, checkers, partitions);
     }
 
-    private static Verdict verdict(HistorySource source, HistoryIndex history, Checkers checkers) {
-        return verdict(source.name(), history, checkers.checkRun(checkers.checkPartitions(partition -> true, true)));
+    private static CheckedHistory finished(
+            HistorySource source, HistoryIndex history, Checkers checkers, SortedMap<String, CheckResult> partitions) {
+        Verdict verdict = verdict(source.name(), history, checkers.checkRun(partitions));
+        return new CheckedHistory(verdict, history, checkers.trace(), checkers.matches(), checkers.locations());
     }
 
     /** Builds the verdict. The index need not contain any records, only the data that all partitions share. */

@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.finding.CheckResult;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.index.Records;
@@ -34,7 +35,6 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -105,7 +105,7 @@ public final class MultiPassCheck {
      * Checks a history in one pass and, if memory runs out, again in several. The parameters are those of
      * {@link #check}.
      *
-     * @param afterOnePass receives the index and the verdict, if one pass was enough
+     * @param afterOnePass receives the detailed result, if one pass was enough
      * @throws OutOfMemoryError if the history does not fit in memory and is not a regular file
      */
     public static Verdict checkWithFallback(
@@ -113,10 +113,12 @@ public final class MultiPassCheck {
             int maxExamples,
             Path scratch,
             Consumer<String> progress,
-            BiConsumer<HistoryIndex, Verdict> afterOnePass)
+            Consumer<CheckedHistory> afterOnePass)
             throws IOException, InterruptedException {
         try {
-            return HistoryCheck.check(source, maxExamples, afterOnePass);
+            CheckedHistory checked = HistoryCheck.checked(source, maxExamples);
+            afterOnePass.accept(checked);
+            return checked.verdict();
         } catch (OutOfMemoryError e) {
             if (source.file().filter(Files::isRegularFile).isEmpty()) {
                 throw e; // a pipe cannot be read twice

@@ -126,7 +126,8 @@ final class UnknownReasons {
                         && reasons.stream().noneMatch(reason -> reason.category() == UnknownReason.Category.CLUSTER);
         undecided.stream()
                 .limit(MAX_LISTED)
-                .forEach(stall -> add(overloaded ? Kind.MISSED_HEARTBEATS : Kind.STALLED, stall.describe()));
+                .forEach(stall ->
+                        add(overloaded ? Kind.MISSED_HEARTBEATS : Kind.STALLED, stall.describe(history.times())));
         // The consumers behind a hanging transaction have nothing to read, so they wait without a stall of their own.
         boolean hanging = checked.findings().stream()
                 .anyMatch(found -> found.kind() == AnomalyKind.HANGING_TRANSACTION

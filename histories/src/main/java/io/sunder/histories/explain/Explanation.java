@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param timeline the timeline, in order
  * @param findings the findings about the record
  * @param extents the extents that contain the record and their causes, as lines of text
- * @param errors the exceptions and protocol errors that came with a stall or an exit, as lines of text
+ * @param clues what the trace and the server logs add to the cause, as lines of text
  * @param messages the messages of the protocol trace around the record or the first finding; empty if the history
  *     has no trace file
  */
@@ -42,7 +42,7 @@ public record Explanation(
         List<TimelineEntry> timeline,
         List<Finding> findings,
         List<String> extents,
-        List<String> errors,
+        List<String> clues,
         Optional<MessageList> messages) {
 
     public Explanation {
@@ -51,7 +51,7 @@ public record Explanation(
         timeline = List.copyOf(timeline);
         findings = List.copyOf(findings);
         extents = List.copyOf(extents);
-        errors = List.copyOf(errors);
+        clues = List.copyOf(clues);
     }
 
     static Explanation withoutRecord(
@@ -62,15 +62,15 @@ public record Explanation(
 
     /** Returns a copy with messages. */
     Explanation withMessages(Optional<MessageList> list) {
-        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, errors, list);
+        return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, clues, list);
     }
 
     Explanation withTimeline(List<TimelineEntry> entries) {
-        return new Explanation(verdict, partition, offsets, values, entries, findings, extents, errors, messages);
+        return new Explanation(verdict, partition, offsets, values, entries, findings, extents, clues, messages);
     }
 
-    /** Returns a copy with the errors of a stall or an exit, which need the logs of the run. */
-    public Explanation withErrors(List<String> lines) {
+    /** Returns a copy with the clues, which need the logs of the run. */
+    public Explanation withClues(List<String> lines) {
         return new Explanation(verdict, partition, offsets, values, timeline, findings, extents, lines, messages);
     }
 
@@ -92,8 +92,8 @@ public record Explanation(
         for (TimelineEntry entry : story()) {
             line(text, String.format(Locale.ROOT, "%9.3f s  %s", entry.time() / 1e9, entry.text()));
         }
-        text.append(errors.isEmpty() ? "" : "\nErrors that came with the stall or exit\n");
-        errors.forEach(error -> line(text, "  " + error));
+        text.append(clues.isEmpty() ? "" : "\nFrom the trace and the server logs\n");
+        clues.forEach(clue -> line(text, "  " + clue));
         text.append("\nFindings\n");
         if (findings.isEmpty()) {
             text.append("  no anomalies for this " + (values.isEmpty() ? "message" : "record") + "\n");
@@ -171,7 +171,7 @@ public record Explanation(
         ArrayNode found = node.putArray("findings");
         findings.forEach(finding -> finding(found.addObject(), finding));
         extents.forEach(line -> node.withArrayProperty("extents").add(line.strip()));
-        errors.forEach(line -> node.withArrayProperty("errors").add(line));
+        clues.forEach(line -> node.withArrayProperty("clues").add(line));
         messages.ifPresent(list -> list.addTo(node));
         return node.toString();
     }

@@ -226,8 +226,8 @@ public record Extent(
                 : "at " + happened + ", detected at " + seconds(detectedNanos);
     }
 
-    /** Formats nanoseconds as seconds with one decimal, for example {@code 14.3 s}. */
+    /** Formats nanoseconds as seconds with one decimal, for example {@code 14.3 s}. Zero has no sign. */
     public static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+        return String.format(Locale.ROOT, "%.1f s", Math.round(nanos / 1e8) / 10.0);
     }
 }

@@ -83,7 +83,8 @@ public final class GuaranteeText {
                     REORDERED_RESULT,
                     APPLICATION_STALL -> Extent.describeResults(found.kind(), count);
             case NODE_EXIT -> String.join(", ", found.byPartition().keySet()) + " exited" + times;
-            case NO_PROGRESS, UNAVAILABLE, SLOW_SENDS ->
+            case NO_PROGRESS -> "progress stalled on " + place(List.of(found));
+            case UNAVAILABLE, SLOW_SENDS ->
                 found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");
             default -> found.kind().description() + (count == 1 ? "" : " (" + times.strip() + ")");
         };
@@ -110,8 +111,8 @@ public final class GuaranteeText {
     }
 
     /**
-     * Returns the first line of a result, which begins with the reason for the outcome. That of an invalid one says
-     * nothing else.
+     * Returns the first line of a result, which begins with the reason for the outcome. That of an invalid one names
+     * only the first kind of violation.
      *
      * @param breaches the findings that break a guarantee, in report order
      * @param application the application under test, whose user asks about results first
@@ -133,8 +134,13 @@ public final class GuaranteeText {
                 .filter(result -> result.status() == Status.VIOLATED)
                 .findFirst();
         if (violated.isPresent()) {
-            return new Guarantees(
-                    records.forbidden() > 0 ? loss(records) : violated.get().summary(), all, records, results);
+            String first = breaches.stream()
+                    .filter(found -> found.kind().guarantee() == violated.get().guarantee())
+                    .filter(found -> found.anomalyClass() == AnomalyClass.VIOLATION)
+                    .findFirst()
+                    .map(GuaranteeText::describe)
+                    .orElse(violated.get().summary());
+            return new Guarantees(records.forbidden() > 0 ? loss(records) : first, all, records, results);
         }
         List<String> clauses = new ArrayList<>();
         boolean undecidedLoss = records.lost() > 0 && losses.isEmpty() && outcome == Outcome.UNKNOWN;

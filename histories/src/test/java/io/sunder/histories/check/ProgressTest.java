@@ -1,5 +1,6 @@
 package io.sunder.histories.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,6 +71,15 @@ class ProgressTest {
                 check(START + FAULT + rounds(20, SEND_A) + "2: send b 1\n2: fail\n@400s\n2: send b 2\n2: fail\n"));
         assertEquals("", check(START + rounds(20, SEND_A + failing) + FAULT));
         assertEquals("", check(START + FAULT + rounds(20, SEND_A + failing) + "2: send b 99 @ 1\n8: read b 1=99\n"));
+    }
+
+    @Test
+    void theFirstLineOfAStallIsShortAndItsCauseSaysWhoStalledSinceWhen() throws IOException {
+        List<String> lines = HistoryText.lines(START + FAULT + rounds(20, SEND_A + "2: send b #\n2: fail\n"));
+        Verdict verdict = HistoryCheck.check(Files.write(directory.resolve("history.jsonl"), lines));
+
+        assertThat(verdict.guarantees().headline()).hasSizeLessThan(40).contains("stalled");
+        assertThat(verdict.reasons()).singleElement().asString().contains("no send", "10.0 s", "200.0 s");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
 import io.sunder.harness.report.TerminalVerdict;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.histories.verdict.Verdict;
@@ -26,10 +27,10 @@ public final class RunOutput {
     private final Verdict verdict;
     private final TerminalSummary summary;
 
-    public RunOutput(Console console, Verdict verdict, Decision decision) {
+    public RunOutput(Console console, RunResult result, Decision decision) {
         this.console = console;
-        this.verdict = verdict;
-        this.summary = TerminalVerdict.of(verdict, decision, console.isVerbose());
+        this.verdict = result.verdict();
+        this.summary = TerminalVerdict.of(verdict, result.clues(), decision, console.isVerbose());
         printDetails(console, verdict);
     }
 
@@ -55,12 +56,6 @@ public final class RunOutput {
                 differences.isEmpty()
                         ? "reproduces " + bug.ticket()
                         : "differs from " + bug.ticket() + ": " + String.join(", ", differences));
-    }
-
-    /** Adds the exceptions and protocol errors that came with a stall or an exit. */
-    RunOutput errors(List<String> errors) {
-        errors.forEach(error -> summary.addInFull("errors", error));
-        return this;
     }
 
     /** Adds what the user's own programs have appended to the history. */

@@ -201,7 +201,7 @@ final class SingleRun {
         RunSummary classified = RunSummary.of(key, expected, result).against(known);
         Decision decision = Decision.of(options.withSkipped(List.of(
                 RunItem.of(result.verdict(), expected, classified.findings().groups()))));
-        RunOutput output = new RunOutput(console, result.verdict(), decision).errors(result.errors());
+        RunOutput output = new RunOutput(console, result, decision);
         ReproducedBug.of(scenario, resolved.text).ifPresent(bug -> output.reproducing(bug, result.directory()));
         output.expecting(expected).comparing(classified, known).printVerdict();
         return ExitCode.of(decision);

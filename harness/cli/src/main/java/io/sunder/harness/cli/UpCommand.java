@@ -96,7 +96,7 @@ final class UpCommand implements Callable<Integer> {
                     .showingTimeline()
                     .execute(Instant.now(), listener);
             Decision decision = Decision.of(options.withSkipped(listener.items(result.verdict())));
-            RunOutput output = new RunOutput(console, result.verdict(), decision);
+            RunOutput output = new RunOutput(console, result, decision);
             listener.describeAppended().ifPresent(output::appended);
             output.printVerdict();
             RunOutput.printSequel(console, result.directory(), result.verdict());

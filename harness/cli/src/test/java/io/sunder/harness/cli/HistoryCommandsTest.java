@@ -52,6 +52,23 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void checkShowsTheExceptionsInTheLogsNextToTheHistory() throws IOException {
+        Files.createDirectories(folder.resolve("nodes/broker-2"));
+        file("nodes/broker-2/server.log", "[2027-01-01T00:00:03Z] ERROR failed\na.b.OddException: epoch -5\n");
+
+        Ended ended = sunder("check", file("history.jsonl", """
+                {"format":"sunder-history/1","started":"2027-01-01T00:00:00Z"}
+                {"index":0,"time":0,"process":"observer","type":"info","f":"node",\
+                "value":{"node":2,"incarnation":1,"role":"broker","state":"started"}}
+                {"index":1,"time":4000000000,"process":"observer","type":"info","f":"node",\
+                "value":{"node":2,"incarnation":1,"role":"broker","state":"exited","cause":"self","status":1}}
+                """));
+
+        assertEquals(ExitCode.INVALID, ended.exitCode, ended.err);
+        assertTrue(ended.out.contains("OddException: epoch -5"), ended.out);
+    }
+
+    @Test
     void exportsATornTraceWithASummaryAndAWarning() throws IOException {
         String gap = """
                 {"type":"gap","sequence":0,"time-nanos":5,"events-before":0,"kind":"frame","from":"1","to":"2","detail":""}

@@ -30,8 +30,8 @@ public final class History {
         return result.verdict();
     }
 
-    List<String> errors() {
-        return result.errors();
+    List<String> clues() {
+        return result.clues();
     }
 
     Item item(ExpectedVerdict expected) {

@@ -127,13 +127,13 @@ public final class HistoryAssert {
         }
         Stream.of(
                         verdict.reasons().stream(),
+                        actual.clues().stream(),
                         verdict.responsibility().stream(),
                         verdict.clients().flatMap(ClientCoverage::firstLoss).stream(),
                         verdict.unknownMessages().stream())
                 .flatMap(Function.identity())
                 .distinct()
                 .forEach(reason -> lines.add("cause: " + reason));
-        actual.errors().forEach(error -> lines.add("error: " + error));
         verdict.guarantees().results().stream()
                 .filter(result ->
                         result.isBroken() || result.status() == Status.UNDECIDED || named.contains(result.guarantee()))

@@ -32,10 +32,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the exceptions in the nodes' logs, and the errors in their responses, that came with a stall or an exit. This
- * is for the reader, and decides nothing. See {@code docs/reference/verdicts.md#errors-of-a-stall-or-an-exit}.
+ * Finds the exceptions in the nodes' logs, and the errors in their responses, that came with a stall or an exit. See
+ * {@code docs/reference/verdicts.md#errors-of-a-stall-or-an-exit}.
  */
-public final class StallErrors {
+final class StallErrors {
     private static final int MAX_EXCEPTIONS = 3;
     private static final int MAX_PROTOCOL_ERRORS = 2;
 
@@ -96,6 +96,9 @@ public final class StallErrors {
     private final long toNanos;
     private final boolean duringFault;
 
+    /** The causes in the verdict, which quote the exception with which a node exited. */
+    private final String told;
+
     private StallErrors(Verdict verdict, long beginNanos, long endNanos) {
         long[] faultNanos = verdict.faults().stream()
                 .flatMapToLong(fault -> LongStream.concat(LongStream.of(fault.beginNanos()), fault.endNanos().stream()))
@@ -106,6 +109,7 @@ public final class StallErrors {
                 : LongStream.of(faultNanos).max().orElse(0);
         this.calmNanos = LongStream.of(faultNanos).reduce(fromNanos, Math::min);
         this.toNanos = endNanos;
+        this.told = String.join("\n", verdict.reasons());
         this.duringFault = verdict.faults().stream()
                 .anyMatch(fault -> fault.beginNanos() <= endNanos
                         && endNanos < fault.endNanos().orElse(Long.MAX_VALUE));
@@ -114,16 +118,15 @@ public final class StallErrors {
     /**
      * Describes the errors of the first stall or exit, one in each line: exceptions by time, then protocol errors by
      * frequency. The list is empty if availability is neither violated nor undecided, and no node broke a rule.
-     *
-     * @param run the directory of the run, whose server logs are read if it has any
      */
-    public static List<String> of(Verdict verdict, HistoryIndex history, TraceFile trace, Optional<Path> run) {
+    static List<String> of(Verdict verdict, HistoryIndex history, TraceFile trace, Optional<Path> run) {
         long lastNanos = history.times().lastTime();
         boolean undecided = verdict.unknown().stream()
                 .anyMatch(reason -> reason.guarantees().equals(List.of(Guarantee.AVAILABILITY)));
         return verdict.violations().stream()
                 .filter(found -> found.kind().guarantee() == Guarantee.AVAILABILITY
                         || found.kind().concernsNode())
+                .filter(found -> !found.kind().isInvariant()) // its faulty step is the cause
                 .flatMap(found -> found.extents().stream())
                 .min(Comparator.comparingLong(Extent::detectedNanos))
                 .map(first -> new StallErrors(verdict, first.fromNanos(), first.detectedNanos()))
@@ -172,7 +175,8 @@ public final class StallErrors {
             }
         }
         return alike.values().stream()
-                .filter(same -> !wasRoutine(same))
+                .filter(same ->
+                        !wasRoutine(same) && !told.contains("." + same.get(0).type() + ": "))
                 .map(StallErrors::tally)
                 .filter(tally -> !isOfFaults(tally) || (!duringFault && persists(tally)))
                 .sorted(Comparator.comparing(StallErrors::isOfFaults)
@@ -185,7 +189,8 @@ public final class StallErrors {
         Logged first = same.stream()
                 .min(Comparator.comparingLong(Logged::nanos).thenComparing(Logged::node))
                 .orElseThrow();
-        Tally tally = new Tally(first.type() + (first.message().isEmpty() ? "" : ": " + first.message()));
+        Tally tally = new Tally(
+                "the server logs show " + first.type() + (first.message().isEmpty() ? "" : ": " + first.message()));
         same.forEach(logged -> tally.add(logged.node(), logged.nanos()));
         return tally;
     }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param tone the name of the colour in page.css, which is amber for a loss or duplicates that are allowed
  * @param required what was demanded beyond the settings; empty if nothing
  * @param reasons why the guarantees were broken, and who is responsible
- * @param errors the exceptions and protocol errors that came with a stall or an exit
+ * @param clues what the trace and the server logs add to the cause
  * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
  * @param coverage which writes of the user's own clients were checked, and which were not
@@ -44,7 +44,7 @@ record ReportSummary(
         String heading,
         String required,
         List<String> reasons,
-        List<String> errors,
+        List<String> clues,
         List<CauseView> cause,
         List<String> facts,
         List<String> coverage,
@@ -60,11 +60,7 @@ record ReportSummary(
     private static final int MAX_REMOVALS = 10;
 
     static ReportSummary of(
-            Verdict verdict,
-            HistoryIndex index,
-            List<ViolationGroup> signatures,
-            List<String> errors,
-            BrokerLogs logs) {
+            Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, List<String> clues, BrokerLogs logs) {
         boolean onlyLogs = verdict.events() == 0 && logs.start().isPresent();
         Stream<String> clientLoss = verdict.clients().flatMap(ClientCoverage::firstLoss).stream();
         List<String> reasons = Stream.of(verdict.reasons().stream(), verdict.responsibility().stream(), clientLoss)
@@ -87,7 +83,7 @@ record ReportSummary(
                 sentence(onlyLogs ? logs.headline() : verdict.guarantees().headline()),
                 verdict.requirements().toString(),
                 reasons,
-                errors,
+                clues,
                 cause,
                 facts(verdict, index),
                 verdict.clients().stream()

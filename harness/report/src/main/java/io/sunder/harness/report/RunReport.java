@@ -4,8 +4,8 @@ import static io.sunder.harness.report.ReportSeries.ms;
 
 import io.sunder.harness.cluster.evidence.BrokerLogs;
 import io.sunder.harness.cluster.evidence.ReplicaDump;
+import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.diagnosis.Signatures;
-import io.sunder.harness.diagnosis.StallErrors;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.report.HtmlTemplates.FileLink;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -89,7 +89,7 @@ public final class RunReport {
     private final ReportSeries series;
     private final ReportTrace trace;
     private final List<ViolationGroup> signatures;
-    private final List<String> errors;
+    private final List<String> clues;
     private final Optional<SimulationSummary> simulation;
     private final List<String> omissions = new ArrayList<>();
 
@@ -106,7 +106,7 @@ public final class RunReport {
 
         this.run = run;
         this.signatures = signatures;
-        this.errors = StallErrors.of(verdict, index, checked.trace(), run);
+        this.clues = Clues.of(verdict, index, checked.trace(), run);
         this.simulation =
                 run.flatMap(directory -> SimulationSummary.of(directory, verdict.outcome() == Outcome.INVALID));
         findings = bySeverity(verdict);
@@ -216,7 +216,7 @@ public final class RunReport {
 
     private String render(String subject, boolean inRun, List<FileLink> files) throws IOException {
         Optional<HistoryHeader> header = index.header();
-        ReportSummary summary = ReportSummary.of(verdict, index, signatures, errors, logs);
+        ReportSummary summary = ReportSummary.of(verdict, index, signatures, clues, logs);
         Contract checked = verdict.requirements().applyTo(verdict.contract());
         var topicContracts = header.stream()
                 .flatMap(runHeader -> runHeader.topics().stream()

@@ -104,7 +104,7 @@ public final class TerminalTimeline {
         for (Entry entry : entries) {
             String label =
                     entry.label == Label.NONE ? "..." : entry.label.name().toLowerCase(Locale.ROOT);
-            String line = String.format(Locale.ROOT, "%6.1f s  %-5s  %s", entry.nanos / 1e9, label, entry.text);
+            String line = String.format(Locale.ROOT, "%8s  %-5s  %s", Extent.seconds(entry.nanos), label, entry.text);
             WordWrap.lines(Printable.line(line), console.width(), TEXT_COLUMN)
                     .forEach(row -> console.print(entry.label.colour.of(row)));
         }
@@ -286,8 +286,7 @@ public final class TerminalTimeline {
                 .sorted()
                 .collect(Collectors.groupingBy(ReplicationChange.Type::noun, LinkedHashMap::new, Collectors.counting()))
                 .forEach((noun, count) -> parts.add(counted(count, noun)));
-        String until = String.format(
-                Locale.ROOT, ", until %.1f s", period.get(period.size() - 1).nanos() / 1e9);
+        String until = ", until " + Extent.seconds(period.get(period.size() - 1).nanos());
         return new Entry(period.get(0).nanos(), Label.KAFKA, TargetText.joined(parts) + until);
     }
 

@@ -13,6 +13,7 @@ import io.sunder.histories.history.TargetText;
 import io.sunder.histories.verdict.CleanupText;
 import io.sunder.histories.verdict.ClientCoverage;
 import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.GuaranteeResult;
 import io.sunder.histories.verdict.GuaranteeResult.Status;
@@ -51,15 +52,16 @@ public final class TerminalVerdict {
 
     /** Returns a summary to which the command adds its own statements and the next commands. */
     public static TerminalSummary of(Verdict verdict) {
-        return of(verdict, Decision.of(verdict), false);
+        return of(verdict, List.of(), Decision.of(verdict), false);
     }
 
     /**
      * Like {@link #of(Verdict)}, for a job that has more to decide than this verdict.
      *
+     * @param clues what the trace and the server logs add to the cause
      * @param verbose whether to list all guarantees, and the settings
      */
-    public static TerminalSummary of(Verdict verdict, Decision decision, boolean verbose) {
+    public static TerminalSummary of(Verdict verdict, List<String> clues, Decision decision, boolean verbose) {
         TerminalSummary summary = decision.summary();
         TerminalVerdict text = new TerminalVerdict(verdict, summary);
         text.addGuarantees(verbose);
@@ -69,7 +71,7 @@ public final class TerminalVerdict {
                     "verdict",
                     verdict.outcome().json() + ": " + verdict.guarantees().headline());
         }
-        text.addReasons();
+        text.addReasons(clues);
         text.addCaveats();
         if (verbose) {
             verdict.guarantees().settings().abbreviate().ifPresent(line -> summary.addInFull("settings", line));
@@ -100,16 +102,10 @@ public final class TerminalVerdict {
                     + rightPad(result.status().word(), statusWidth);
             summary.addRow(colour(result.status()), label, result.describe());
         }
-        List<GuaranteeResult> others =
-                results.stream().filter(result -> !listed.contains(result)).toList();
-        List<Guarantee> allowed = withStatus(others, Status.ALLOWED);
-        if (!allowed.isEmpty()) {
-            summary.addRow(
-                    Colour.YELLOW,
-                    "broken, but allowed:",
-                    TargetText.joined(allowed.stream().map(Guarantee::json).toList()));
-        }
-        List<Guarantee> held = withStatus(others, Status.HELD);
+        List<Guarantee> held = results.stream()
+                .filter(result -> result.status() == Status.HELD && !listed.contains(result))
+                .map(GuaranteeResult::guarantee)
+                .toList();
         List<String> parts = new ArrayList<>(held.stream()
                 .filter(guarantee -> guarantee == Guarantee.DURABILITY || guarantee == Guarantee.MONOTONIC_READS)
                 .map(Guarantee::json)
@@ -122,18 +118,10 @@ public final class TerminalVerdict {
         }
     }
 
-    private static List<Guarantee> withStatus(List<GuaranteeResult> results, Status status) {
-        return results.stream()
-                .filter(result -> result.status() == status)
-                .map(GuaranteeResult::guarantee)
-                .toList();
-    }
-
-    /** Returns whether a guarantee decides the verdict, or lacks evidence. A violation outranks what is allowed. */
+    /** Returns whether a guarantee was broken, or lacks evidence. */
     private boolean needsRow(GuaranteeResult result) {
         return switch (result.status()) {
-            case VIOLATED, UNDECIDED -> true;
-            case ALLOWED -> verdict.outcome() != Outcome.INVALID || result.guarantee() == Guarantee.DURABILITY;
+            case VIOLATED, UNDECIDED, ALLOWED -> true;
             case HELD -> !result.gaps().isEmpty();
             case NOT_CHECKED -> applies(result.guarantee());
         };
@@ -151,9 +139,9 @@ public final class TerminalVerdict {
         };
     }
 
-    private void addReasons() {
-        List<String> reasons = verdict.reasons();
-        reasons.stream().limit(MAX_CAUSES).forEach(cause -> summary.addInFull("cause", cause));
+    private void addReasons(List<String> clues) {
+        verdict.reasons().stream().limit(MAX_CAUSES).forEach(cause -> summary.addInFull("cause", cause));
+        clues.forEach(clue -> summary.addInFull("cause", clue));
         verdict.responsibility().ifPresent(text -> summary.addInFull("cause", text));
         if (verdict.outcome() == Outcome.UNKNOWN) {
             addAll("because", verdict.unknownMessages(), MAX_REASONS);
@@ -225,8 +213,7 @@ public final class TerminalVerdict {
                 ? kinds
                 : counted(row.faults().size(), "fault");
         return List.of(
-                String.format(
-                        Locale.ROOT, "%s at %.1f s", faults, row.faults().get(0).beginNanos() / 1e9),
+                faults + " at " + Extent.seconds(row.faults().get(0).beginNanos()),
                 ImpactText.length(row.writeOutage()),
                 ImpactText.length(row.readOutage()),
                 row.latency().map(sends -> FaultImpact.time(sends.p99Ms())).orElse("-"),

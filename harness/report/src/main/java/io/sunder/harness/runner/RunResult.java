@@ -1,7 +1,7 @@
 package io.sunder.harness.runner;
 
+import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.diagnosis.Signatures;
-import io.sunder.harness.diagnosis.StallErrors;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * The directory of a finished run, the verdict on its history, and its violations by signature.
  *
- * @param errors the {@link StallErrors} of the run
+ * @param clues the {@link Clues} of the run
  */
-public record RunResult(RunDirectory directory, Verdict verdict, List<ViolationGroup> violations, List<String> errors) {
+public record RunResult(RunDirectory directory, Verdict verdict, List<ViolationGroup> violations, List<String> clues) {
     /** Derives the signatures from the history and from the replica dumps in the directory. */
     public static RunResult of(RunDirectory directory, CheckedHistory checked) {
         Optional<Path> run = Optional.of(directory.path());
@@ -23,6 +23,6 @@ public record RunResult(RunDirectory directory, Verdict verdict, List<ViolationG
                 directory,
                 checked.verdict(),
                 Signatures.of(checked, run),
-                StallErrors.of(checked.verdict(), checked.history(), checked.trace(), run));
+                Clues.of(checked.verdict(), checked.history(), checked.trace(), run));
     }
 }

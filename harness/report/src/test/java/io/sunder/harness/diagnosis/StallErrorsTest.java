@@ -57,7 +57,7 @@ class StallErrorsTest {
         logs("a.b.SurgingException: x", 2, 7, 31, 32, 33, 34, 35, 36, 37, 38, 39);
         logs("a.b.LaterException: x", 45);
 
-        assertThat(errors()).singleElement().asString().startsWith("SurgingException");
+        assertThat(errors()).singleElement().asString().contains("SurgingException");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.report.TerminalTimeline.Entry;
 import io.sunder.histories.check.index.HistoryIndex;
+import io.sunder.histories.verdict.Extent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,6 +136,12 @@ class TerminalTimelineTest {
                         "0 KAFKA broker 1 leads a-0",
                         "100 KAFKA 41 ISR changes, until 4.1 s",
                         "9000 KAFKA broker 2 is elected for a-0 outside the ISR");
+    }
+
+    @Test
+    void aTimeJustBeforeTheStartHasNoSign() {
+        assertThat(Extent.seconds(-20 * NANOS_PER_MILLI)).isEqualTo("0.0 s");
+        assertThat(Extent.seconds(-200 * NANOS_PER_MILLI)).isEqualTo("-0.2 s");
     }
 
     @Test

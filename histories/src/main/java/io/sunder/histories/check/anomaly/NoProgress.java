@@ -33,7 +33,7 @@ public final class NoProgress {
                         ruling(partition, stall),
                         Event.UNKNOWN_OFFSET,
                         Records.NONE,
-                        () -> stall.describe(),
+                        () -> stall.describe(partition.history().times()),
                         stall.firstEvent(),
                         stall.lastEvent()));
             }

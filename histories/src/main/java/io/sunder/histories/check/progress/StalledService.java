@@ -1,7 +1,8 @@
 package io.sunder.histories.check.progress;
 
+import io.sunder.histories.check.timeline.EventTimes;
+import io.sunder.histories.verdict.Extent;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Something that kept trying after the last heal, and never advanced again.
@@ -82,10 +83,11 @@ public record StalledService(
         return new StalledService(partition, description, error, firstEvent, lastEvent, nanos, evidence, ofGroup, true);
     }
 
-    /** Returns the description, the length, the evidence and the error as one sentence. */
-    public String describe() {
-        return description + " for the last " + TimeUnit.NANOSECONDS.toSeconds(nanos)
-                + (duringOutage ? " s of an outage" : " s without a fault")
+    /** Returns the description, the times, the evidence and the error as one sentence. */
+    public String describe(EventTimes times) {
+        long end = times.time(lastEvent);
+        return description + " between " + Extent.seconds(end - nanos) + " and " + Extent.seconds(end)
+                + (duringOutage ? ", in an outage" : ", without a fault")
                 + switch (evidence) {
                     case WITHIN_LIMIT -> "; a timeout may explain that";
                     case UNATTRIBUTED -> "; the history does not show that the cluster or the client is the cause";

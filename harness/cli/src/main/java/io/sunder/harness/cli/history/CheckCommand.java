@@ -7,12 +7,14 @@ import io.sunder.harness.cli.option.StandardOutput;
 import io.sunder.harness.cli.option.StoreOption;
 import io.sunder.harness.cli.option.VerbosityOptions;
 import io.sunder.harness.decision.Decision;
+import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Verbosity;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.report.TerminalTimeline;
 import io.sunder.harness.report.TerminalVerdict;
+import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.check.MultiPassCheck;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.check.timeline.NodeIncarnations;
@@ -25,6 +27,7 @@ import io.sunder.histories.verdict.Printable;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.VerdictText;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -136,8 +139,17 @@ public final class CheckCommand implements Callable<Integer> {
         HistorySource source = StoreOption.source(input.origin());
         try {
             source = input.source().get();
-            Verdict verdict = verdict(source, withTimeline);
-            print(verdict, input.arguments());
+            Optional<Path> run = source.file().map(file -> file.toAbsolutePath().getParent());
+            List<String> clues = new ArrayList<>();
+            Verdict verdict = verdict(source, checked -> {
+                if (withTimeline) {
+                    printTimeline(checked.history(), checked.verdict());
+                }
+                if (!json) {
+                    clues.addAll(Clues.of(checked.verdict(), checked.history(), checked.trace(), run));
+                }
+            });
+            print(verdict, clues, input.arguments());
             return ExitCode.of(Decision.of(verdict));
         } catch (HistoryException e) {
             return failed(source, e.getMessage(), ExitCode.USAGE);
@@ -158,7 +170,8 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private Verdict verdict(HistorySource source, boolean withTimeline) throws IOException, InterruptedException {
+    private Verdict verdict(HistorySource source, Consumer<CheckedHistory> afterOnePass)
+            throws IOException, InterruptedException {
         // Progress must not mix with verdicts that another program reads.
         try (Console console = verbosity.open(!StandardOutput.isTerminal())) {
             console.progressIfSlow("checking " + source.where());
@@ -166,13 +179,10 @@ public final class CheckCommand implements Callable<Integer> {
             return multiPass
                     ? MultiPassCheck.check(
                             source, maxExamples(), scratch.directory, MultiPassCheck.defaultPassBytes(), progress)
-                    : MultiPassCheck.checkWithFallback(
-                            source, maxExamples(), scratch.directory, progress, (history, verdict) -> {
-                                if (withTimeline) {
-                                    console.endPhase();
-                                    printTimeline(history, verdict);
-                                }
-                            });
+                    : MultiPassCheck.checkWithFallback(source, maxExamples(), scratch.directory, progress, checked -> {
+                        console.endPhase();
+                        afterOnePass.accept(checked);
+                    });
         }
     }
 
@@ -194,7 +204,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Prints a verdict. The {@code arguments} name its history in the suggested commands. */
-    private void print(Verdict verdict, Optional<String> arguments) {
+    private void print(Verdict verdict, List<String> clues, Optional<String> arguments) {
         Console console = StandardOutput.console();
         if (json) {
             console.verbatim(verdict.toJson());
@@ -205,7 +215,7 @@ public final class CheckCommand implements Callable<Integer> {
             console.result(VerdictText.details(verdict, StandardOutput.colours(), examples));
         }
         TerminalSummary summary = TerminalVerdict.of(
-                        verdict, Decision.of(verdict), verbosity.level() == Verbosity.VERBOSE)
+                        verdict, clues, Decision.of(verdict), verbosity.level() == Verbosity.VERBOSE)
                 .addInFull("history", verdict.history());
         arguments.ifPresent(
                 words -> NextCommands.add(summary, words, verdict.leading().isPresent()));

@@ -2,7 +2,7 @@ package io.sunder.harness.cli.history;
 
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.diagnosis.StallErrors;
+import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import io.sunder.histories.check.TraceBinding;
@@ -117,7 +117,7 @@ public final class ExplainCommand implements Callable<Integer> {
             Explanation found = Explainer.explain(file, index, query, messages());
             TraceFile trace = TraceBinding.bind(TraceFile.of(file), index);
             Optional<Path> run = Optional.ofNullable(file.toAbsolutePath().getParent());
-            Explanation explanation = found.withErrors(StallErrors.of(found.verdict(), index, trace, run));
+            Explanation explanation = found.withClues(Clues.of(found.verdict(), index, trace, run));
             if (json) {
                 System.out.println(explanation.toJson());
             } else {

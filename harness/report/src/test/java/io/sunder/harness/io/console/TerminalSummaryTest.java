@@ -137,6 +137,14 @@ class TerminalSummaryTest {
     }
 
     @Test
+    void whatIsAllowedHasARowAfterTheViolations() {
+        Verdict verdict = HistoryCheck.check(EXAMPLES.resolve("unclean-election.jsonl"));
+
+        assertThat(String.join("\n", TerminalVerdict.of(verdict).lines(500, false)))
+                .containsPattern("\n  durability +VIOLATED .*\n  consistent-reads +allowed .*\n.* not checked");
+    }
+
+    @Test
     void anAllowedLossComesFirstInAmberAndOnlyVerboseOutputListsAllGuarantees() {
         Verdict verdict = Histories.check(EXAMPLES.resolve("legal-loss-acks-1.jsonl"), Requirements.CONTRACT);
         TerminalSummary summary = TerminalVerdict.of(verdict);
@@ -148,7 +156,8 @@ class TerminalSummaryTest {
         assertThat(lines.get(1)).matches("  durability +allowed .*");
         assertThat(lines).anyMatch(line -> line.startsWith("cause     ")).noneMatch(line -> line.contains("atomicity"));
         assertThat(lines).anyMatch(line -> line.matches("  replication +not checked .*"));
-        assertThat(TerminalVerdict.of(verdict, Decision.of(verdict), true).lines(200, false))
+        assertThat(TerminalVerdict.of(verdict, List.of(), Decision.of(verdict), true)
+                        .lines(200, false))
                 .filteredOn(line -> line.matches("  \\S.*"))
                 .map(line -> line.strip().split(" ", 2)[0])
                 .containsExactlyElementsOf(

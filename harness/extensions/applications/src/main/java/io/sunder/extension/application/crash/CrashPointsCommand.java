@@ -99,7 +99,7 @@ public final class CrashPointsCommand implements Callable<Integer>, Subcommand {
                 Decision withoutCrash = Decision.of(keepFaults ? options.withSkipped(run) : run);
                 if (withoutCrash.result() != Result.PASSED) {
                     console.note("no crash was tried, because the run is not valid without one");
-                    new RunOutput(console, first.verdict(), withoutCrash).printVerdict();
+                    new RunOutput(console, first, withoutCrash).printVerdict();
                     RunOutput.printSequel(console, first.directory(), first.verdict());
                     return shutdown.exitWith(ExitCode.of(withoutCrash));
                 }
