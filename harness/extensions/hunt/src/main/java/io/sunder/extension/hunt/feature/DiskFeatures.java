@@ -7,6 +7,7 @@ import static io.sunder.extension.hunt.template.EpisodeProperty.LOG_DIRS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SIMULATION;
 
 import io.sunder.extension.hunt.template.DiskTemplates;
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.LogDirs;
 import io.sunder.harness.fault.random.RandomDraws;
@@ -17,7 +18,9 @@ final class DiskFeatures {
     static final List<Feature> ALL = List.of(
             Feature.of(CLUSTER, "log-dirs", 15, DiskFeatures::logDirs)
                     .providing(LOG_DIRS)
-                    .onlyOn(target -> target.has(Capability.LOG_DIRS)),
+                    .onlyOn(target -> target.has(Capability.LOG_DIRS)
+                            && (!(target instanceof ApacheKafka)
+                                    || Features.kafkaSince("3.7.0").test(target))),
             Feature.of(CLUSTER, "log-recovery", 12, DiskFeatures::frequentCheckpoints)
                     .providing(CHECKPOINTS)
                     .onlyOn(target -> target.has(Capability.KAFKA_FILES)),

@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 
 /** Draws the features of episodes from those that a target supports, and applies them. Thread-safe. */
 public final class FeatureSampler {
+    private final Target target;
     private final List<Feature> available;
     private final Map<String, Feature> byName;
     private final Set<String> required;
     private final Set<EpisodeProperty> ofRuntime;
 
     public FeatureSampler(Target target, boolean simulated, FeatureChoice choice) {
+        this.target = target;
         available = Features.ALL.stream()
                 .filter(feature -> feature.supported().test(target))
                 .filter(feature -> !choice.excluded().contains(feature.name()))
@@ -40,7 +42,7 @@ public final class FeatureSampler {
     /**
      * Draws the features of an episode. A required feature is missing from the result if earlier features rule it out.
      *
-     * @return empty if no workload can be combined with the drawn cluster
+     * @return empty if the target refuses the drawn cluster, or no workload can be combined with it
      */
     public Optional<FeatureSet> draw(RandomDraws draws) {
         List<EnabledFeature> cluster = new ArrayList<>();
@@ -55,7 +57,7 @@ public final class FeatureSampler {
         List<Feature> workloads = inScope(Scope.WORKLOAD)
                 .filter(workload -> workload.appliesTo(properties))
                 .toList();
-        if (workloads.isEmpty()) {
+        if (workloads.isEmpty() || Features.isRefused(target, properties)) {
             return Optional.empty();
         }
         Feature workload = workloads.stream()

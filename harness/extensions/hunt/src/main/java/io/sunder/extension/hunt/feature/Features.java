@@ -1,9 +1,11 @@
 package io.sunder.extension.hunt.feature;
 
+import io.sunder.extension.hunt.template.EpisodeProperty;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Target;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.versioning.ComparableVersion;
@@ -40,6 +42,13 @@ public final class Features {
                 && target.expectedVersion()
                         .map(actual -> new ComparableVersion(actual).compareTo(new ComparableVersion(version)) >= 0)
                         .orElse(true);
+    }
+
+    /** Returns whether a target refuses a combination of features, although it supports each of them. */
+    static boolean isRefused(Target target, Set<EpisodeProperty> episode) {
+        return episode.contains(EpisodeProperty.LOG_DIRS)
+                && episode.contains(EpisodeProperty.TIERED)
+                && !kafkaSince("3.8.0").test(target);
     }
 
     /** Returns the features that the default release of Kafka has, and a target lacks. */
