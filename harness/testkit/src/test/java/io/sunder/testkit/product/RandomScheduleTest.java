@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class RandomScheduleTest {
@@ -71,6 +72,19 @@ class RandomScheduleTest {
                 assertTrue(fault.duration().compareTo(Duration.ofSeconds(13)) < 0, fault::toString);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 24 * 60})
+    void faultsStartInEveryMinuteOfALongRun(int minutes) {
+        Scenario scenario = ScenarioFile.parse(
+                "s", "{name: s, time-limit: " + minutes + "m, nemesis: {kinds: [kill, link], interval: 2s}}");
+
+        Set<Long> withFaults = scenario.withRandomFaults(new SplittableRandom(1)).faults().stream()
+                .map(fault -> start(fault).toMinutes())
+                .collect(Collectors.toSet());
+
+        assertEquals(LongStream.range(0, minutes).boxed().collect(Collectors.toSet()), withFaults);
     }
 
     @Test

@@ -113,8 +113,10 @@ public final class RandomSchedule {
         return now;
     }
 
-    private static long countAfter(List<Duration> times, Duration now) {
-        return times.stream().filter(time -> time.compareTo(now) > 0).count();
+    /** Discards the times that have passed, so that a long run is drawn in linear time, and counts the others. */
+    private static int countAfter(List<Duration> times, Duration now) {
+        times.removeIf(time -> time.compareTo(now) <= 0);
+        return times.size();
     }
 
     private void addFault(Duration at, NemesisKind kind) {
