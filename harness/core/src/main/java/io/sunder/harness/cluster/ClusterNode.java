@@ -274,6 +274,11 @@ public abstract class ClusterNode {
         return Optional.of(new NodeExit(cause, status, exception));
     }
 
+    /** Returns the exit of a JVM server whose first start failed by itself; see {@link NodeExit#isOwnFailure}. */
+    final Optional<NodeExit> failedFirstStart() {
+        return startCount == 1 && target.jvm().isPresent() ? exit().filter(NodeExit::isOwnFailure) : Optional.empty();
+    }
+
     /** Returns what the readiness condition of a target file can observe. */
     protected NodeRecipe.NodeView view() {
         return () -> files.logFrom(logSizeAtStart);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The exit of a node's process.
  *
  * @param status the exit status, which is 128 plus the signal number after a signal; empty if unknown
- * @param exception the last error in the node's log, which never decides a verdict; empty if Sunder terminated the node
+ * @param exception the last error in the node's log; empty if Sunder terminated the node
  */
 public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exception) {
     /**
@@ -29,11 +29,44 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
     /** The status after {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY = 3;
 
+    private static final String TRACE_SEPARATOR = " | ";
     private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|FATAL)\\b");
     private static final Pattern TIMESTAMP = Pattern.compile("^\\[[^\\]]*\\]\\s*");
     private static final Pattern EXCEPTION =
             Pattern.compile("^(?:Caused by: |Exception in thread |panic: |[\\w.$]+(?:Exception|Error)\\b)");
     private static final int MAX_LINE_CHARS = 300;
+
+    /**
+     * The exceptions with which a server rejects its settings, its files, its classes or its machine. A plain
+     * {@code KafkaException} counts only as the root cause.
+     */
+    private static final Pattern REJECTION = Pattern.compile("\\b(?:java\\.(?:io|net|nio\\.file|security)|javax)\\."
+            + "|(?:Config|InvalidConfiguration|IllegalArgument|NumberFormat|ClassNotFound|NoSuchMethod|Security"
+            + "|Authentication|Authorization|UnsupportedVersion|UnresolvedAddress)Exception"
+            + "|ClassCastException|KafkaException[^|]*$"
+            + "|(?:OutOfMemory|NoClassDefFound|NoSuchMethod|UnsatisfiedLink|UnsupportedClassVersion)Error");
+
+    /** The exceptions that indicate a programming error, whatever the settings and the machine. */
+    private static final Pattern DEFECT = Pattern.compile(
+            "(?:NullPointer|IllegalState|IndexOutOfBounds|Arithmetic|NoSuchElement|ConcurrentModification"
+                    + "|BufferUnderflow|BufferOverflow)Exception|(?:Assertion|Match|StackOverflow)Error");
+
+    /**
+     * Returns whether a JVM server that was starting for the first time logged an exception of its own and exited, as
+     * opposed to rejecting its input or its machine.
+     */
+    boolean isOwnFailure() {
+        return cause == ExitCause.SELF
+                && exception
+                        .filter(text -> ERROR.matcher(text).find() && text.contains(TRACE_SEPARATOR))
+                        .filter(text -> !REJECTION.matcher(text).find())
+                        .isPresent();
+    }
+
+    /** Returns whether the exception is a programming error. Others, such as a timeout, may be due to a fault. */
+    boolean showsDefect() {
+        return exception.filter(text -> DEFECT.matcher(text).find()).isPresent();
+    }
 
     /**
      * Returns the cause that an exit status proves, if any.
@@ -68,8 +101,8 @@ public record NodeExit(ExitCause cause, OptionalInt status, Optional<String> exc
                 .takeWhile(line -> !TIMESTAMP.matcher(line).find())
                 .filter(line -> EXCEPTION.matcher(line).find())
                 .toList();
-        String first = trace.isEmpty() ? "" : " | " + abbreviate(trace.get(0));
-        String root = trace.size() < 2 ? "" : " | " + abbreviate(trace.get(trace.size() - 1));
+        String first = trace.isEmpty() ? "" : TRACE_SEPARATOR + abbreviate(trace.get(0));
+        String root = trace.size() < 2 ? "" : TRACE_SEPARATOR + abbreviate(trace.get(trace.size() - 1));
         return Optional.of(abbreviate(lines.get(error)) + first + root);
     }
 

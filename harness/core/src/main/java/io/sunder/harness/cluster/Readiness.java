@@ -31,7 +31,7 @@ final class Readiness {
      *
      * @param failure the prefix of the error message
      * @throws ClusterException as soon as a node has exited
-     * @throws NeverReadyException if the timeout expires
+     * @throws NeverReadyException if the timeout expires, or a node's first start fails with an exception of its own
      */
     void await(String failure, Duration timeout) {
         try {
@@ -59,6 +59,8 @@ final class Readiness {
                 }
             } catch (InterruptedException e) {
                 throw ClusterException.interrupted("waiting: " + failure + ": " + reason(), e);
+            } catch (NeverReadyException e) {
+                throw e;
             } catch (ClusterException exited) {
                 // A broker that cannot register exits eventually. It has still failed to become ready in time.
                 if (!first.passed()) {
@@ -95,6 +97,9 @@ final class Readiness {
         for (ClusterNode node : nodes) {
             NodeState state = node.state();
             if (state == NodeState.CRASHED) {
+                node.failedFirstStart().ifPresent(exit -> {
+                    throw new NeverReadyException(failure, node, exit);
+                });
                 throw new ClusterException(failure + ": " + node.crash().orElse(node.node() + " exited unexpectedly"));
             }
             if (state == NodeState.STOPPED) {

@@ -2,12 +2,16 @@ package io.sunder.harness.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.histories.history.event.ExitCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeExitTest {
     private static final String EARLIER = "[2026-01-01T00:00:00.000Z] ERROR of an earlier incarnation\n";
@@ -29,6 +33,25 @@ class NodeExitTest {
         assertThat(files.lastError(EARLIER.length()))
                 .contains("ERROR Encountered fatal fault: replay failed | java.lang.RuntimeException: outer"
                         + " | Caused by: java.lang.IllegalStateException: root");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            SELF, java.lang.NullPointerException, true, true
+            SELF, java.util.concurrent.CancellationException, true, false
+            SELF, org.apache.kafka.common.config.ConfigException: Invalid value, false, false
+            SELF, java.lang.IllegalArgumentException: requirement failed, false, false
+            SELF, java.nio.file.NoSuchFileException: a.jks, false, false
+            SELF, java.net.BindException: Address already in use, false, false
+            SELF, org.apache.kafka.common.KafkaException: a.B is not an instance of c.D, false, false
+            SELF, no exception, false, false
+            DISK_FULL, java.lang.IllegalStateException, false, true
+            """)
+    void onlyAnExceptionOfTheServerItselfIsItsOwnFailure(ExitCause cause, String line, boolean own, boolean defect) {
+        NodeExit exit = new NodeExit(cause, OptionalInt.of(1), NodeExit.lastError(List.of("ERROR Exiting", line)));
+
+        assertThat(exit.isOwnFailure()).isEqualTo(own);
+        assertThat(exit.showsDefect()).isEqualTo(defect);
     }
 
     @Test

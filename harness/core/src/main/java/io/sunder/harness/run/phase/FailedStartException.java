@@ -17,6 +17,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
+import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.workloads.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,13 @@ public final class FailedStartException extends ClusterException {
     private static final long serialVersionUID = 1L;
 
     private final String summary;
+    private final transient List<NodeEvent> nodeEvents;
     private final transient StartFaults faults;
 
     FailedStartException(NeverReadyException cause, StartFaults faults) {
         super(cause.getMessage(), cause);
         this.summary = cause.summary();
+        this.nodeEvents = cause.events();
         this.faults = faults;
     }
 
@@ -45,6 +48,7 @@ public final class FailedStartException extends ClusterException {
         HistoryHeader header = RunHeader.of(scenario, directory, RunHeader.EffectiveSettings.UNKNOWN, provenance);
         try (RunJournal journal = new RunJournal(directory.history(), header, console, clock)) {
             faults.writeTo(journal::fault);
+            nodeEvents.forEach(journal::node);
             console.note(getMessage());
             journal.note(NoteKind.NEVER_READY, List.of(summary));
             new ServerLogs(
