@@ -4,16 +4,18 @@ import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ParallelRunner;
-import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSource;
 import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
+import io.sunder.harness.campaign.triage.Triage;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -25,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -100,7 +103,7 @@ public final class Campaign {
         return this;
     }
 
-    /** Sets the time after which no new run starts, not even for a comparison with the reference. */
+    /** Sets the time after which no new run starts, not even for {@link Triage}. */
     public Campaign budget(Duration budget) {
         this.budget = budget;
         return this;
@@ -167,7 +170,8 @@ public final class Campaign {
     }
 
     /**
-     * Performs the missing runs until all have a result, the budget is used up or the runner is stopped.
+     * Performs the missing runs until all have a result, the budget is used up or the runner is stopped. Their
+     * findings then get their {@link Triage}.
      *
      * @throws ScenarioException if any scenario is invalid; nothing has run then
      * @throws UsageException if the shard has no run, or if the directory is in use or has results of other settings
@@ -191,26 +195,21 @@ public final class Campaign {
             prepare(directory, all, previous);
             results.classify(baseline);
             KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
-            TimeBudget time = new TimeBudget(budget);
-            ComparedJob job = new CampaignComparison(scenarios, plan, shard, baseline, results, listener);
-            Optional<ReferenceBuild.Session> comparison =
-                    reference.map(other -> other.compare(job, results, runner, time, jobs));
-            List<PlannedRun> plannedRuns =
-                    plan.entries().stream().map(scenarios::plan).toList();
-            comparison.ifPresent(active -> resumeComparison(plannedRuns, results, active));
-            runner.resume(
-                    plannedRuns,
+            TimeBudget time = runner.startBudget(budget);
+            CampaignJob job = new CampaignJob(scenarios, Set.copyOf(plan.entries()), shard, baseline);
+            Triage triage = new Triage(job, results, reference, runner, time, jobs, listener);
+            RunSource missing = RunSource.missingIn(
+                    results, plan.entries().stream().map(scenarios::plan).toList(), time, listener);
+            runner.runEach(
+                    () -> {
+                        triage.takeTurnToCompare();
+                        return missing.next();
+                    },
                     jobs,
-                    results,
-                    time,
-                    (planned, result) -> comparison.isPresent()
-                            ? compare(planned, result.against(baseline), keep, results, comparison.get())
-                            : keep.apply(result.against(baseline)),
+                    (planned, result) -> results.add(keep.apply(triage.classify(result, CampaignJob.origin(planned)))),
                     listener);
-            if (comparison.isPresent()) {
-                comparison.get().finish();
-                comparison.get().save();
-            }
+            triage.finish();
+            triage.save();
             directory.runs().unlink();
             CampaignReport own =
                     CampaignReport.of(plan, results, directory.runs()).withBaseline(baseline);
@@ -231,31 +230,6 @@ public final class Campaign {
                 .map(entry -> Long.toString(entry.seed()))
                 .distinct()
                 .collect(Collectors.joining(","));
-    }
-
-    /** Continues the pending findings of the cache, and those in the results that the cache lacks. */
-    private static void resumeComparison(
-            List<PlannedRun> plannedRuns, ResultFile results, ReferenceBuild.Session comparison) {
-        comparison.resume();
-        for (RunSummary saved : results.latest()) {
-            plannedRuns.stream()
-                    .filter(planned -> saved.isPending() && planned.key().equals(saved.key()))
-                    .forEach(planned -> comparison.add(CampaignComparison.origin(planned), planned.settings(), saved));
-        }
-    }
-
-    /** A finding is saved first. If the campaign is killed during the comparison, it stays pending. */
-    private static RunSummary compare(
-            PlannedRun planned,
-            RunSummary result,
-            KeepPolicy keep,
-            ResultFile results,
-            ReferenceBuild.Session comparison)
-            throws InterruptedException {
-        RunSummary saved = results.add(keep.apply(comparison.prepare(result)));
-        comparison.add(CampaignComparison.origin(planned), planned.settings(), saved);
-        comparison.advance(() -> {});
-        return results.latest(List.of(saved.key())).get(0);
     }
 
     /**
@@ -301,7 +275,9 @@ public final class Campaign {
         if (!directory.results().exists()) {
             identities.clear();
         }
-        directory.register(new ShardFile(shard, all, Optional.empty(), false), ", or start again with --fresh");
+        directory.register(
+                new ShardFile(shard, all, Optional.empty(), List.of(), OptionalInt.empty()),
+                ", or start again with --fresh");
         previous.ifPresent(
                 earlier -> CampaignTrend.read(path).after(earlier.trend()).write(path));
         // Runs without a result were in progress when an earlier call was killed.

@@ -69,8 +69,8 @@ public final class CampaignDirectory implements AutoCloseable {
 
     /** Writes {@code outcome.txt}, {@code junit.xml}, {@code summary.html} and the trend. Returns the report. */
     public CampaignReport summarize(CampaignReport report) {
-        CampaignTrend trend = CampaignTrend.read(path)
-                .with(report.episodes().isPresent() ? report.counted() : results.latest(), report.at());
+        CampaignTrend trend =
+                CampaignTrend.read(path).with(report.episodes() ? report.counted() : results.latest(), report.at());
         RunDirectory.write(
                 path.resolve("outcome.txt"), report.decision().result().json() + "\n");
         RunDirectory.write(path.resolve("junit.xml"), JUnitXml.of(report));

@@ -7,6 +7,7 @@ import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.TestedBuild;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;

@@ -1,6 +1,7 @@
 package io.sunder.harness.campaign;
 
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.extension.Extension;
 import io.sunder.harness.io.console.Console;

@@ -1,5 +1,6 @@
 package io.sunder.harness.campaign;
 
+import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
@@ -14,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the disk usage of a campaign. Runs that ended as expected are deleted, except for the first few with known
+ * Limits the disk usage of a campaign or hunt. Runs that ended as expected are deleted, except for the first few with known
  * findings, and for one per scenario with an allowed loss, and one with allowed duplicates only. Of the other runs,
- * including those whose findings a reference may have too, the first few per scenario and status are kept completely,
+ * including those whose findings a reference may have too, the first few per scenario, status and causes are kept completely,
  * and the rest without their nodes' logs and data. Thread-safe.
  */
-final class KeepPolicy implements UnaryOperator<RunSummary> {
+public final class KeepPolicy implements UnaryOperator<RunSummary> {
     private static final Logger LOG = LoggerFactory.getLogger(KeepPolicy.class);
 
     private final boolean keepAll;
@@ -29,7 +30,7 @@ final class KeepPolicy implements UnaryOperator<RunSummary> {
     /**
      * Creates a policy that also counts the kept runs of earlier results. Harness errors are rerun and do not count.
      */
-    KeepPolicy(boolean keepAll, int runsWithNodes, List<RunSummary> earlier) {
+    public KeepPolicy(boolean keepAll, int runsWithNodes, List<RunSummary> earlier) {
         this.keepAll = keepAll;
         this.runsWithNodes = runsWithNodes;
         earlier.stream()
@@ -67,7 +68,12 @@ final class KeepPolicy implements UnaryOperator<RunSummary> {
         boolean allowedLoss = hasAllowedDamage(result)
                 && result.guarantees().of(Guarantee.DURABILITY).isBroken();
         return keptByScenarioAndStatus.merge(
-                List.of(result.key().scenario(), result.status(), result.hasOnlyKnownFindings(), allowedLoss),
+                List.of(
+                        result.key().scenario(),
+                        result.status(),
+                        result.hasOnlyKnownFindings(),
+                        allowedLoss,
+                        FindingCause.allOf(result)),
                 1,
                 Integer::sum);
     }

@@ -37,18 +37,19 @@ public final class Merge {
     private final List<Shard> shards;
     private final ShardFile first;
 
-    private record Shard(Path path, ShardFile file, List<RunSummary> results) {
+    private record Shard(Path path, ShardFile file, List<RunSummary> results, int lines) {
         static Shard read(Path path) {
             String problem = Files.isDirectory(path)
                     ? " is not the directory of a campaign or hunt: it has no " + ShardFile.NAME
                     : " is not a directory";
             ShardFile file = ShardFile.read(path).orElseThrow(() -> new UsageException(path + problem));
-            return new Shard(path, file, new ResultFile(path).latest());
+            ResultFile journal = new ResultFile(path);
+            return new Shard(path, file, journal.latest(), journal.read().size());
         }
 
         boolean isFinished() {
             if (file.hunted().isPresent()) {
-                return !results.isEmpty() && file.ended();
+                return !results.isEmpty() && file.ended().stream().anyMatch(written -> lines >= written);
             }
             return file.ownPlan().notRun(results).isEmpty();
         }
@@ -112,7 +113,18 @@ public final class Merge {
         return first.hunted();
     }
 
-    /** Returns the shards that are missing or have runs left. A hunt's shard must have a result and have ended. */
+    /** Returns what the shards of a hunt have left out. */
+    public List<String> untested() {
+        return shards.stream()
+                .flatMap(shard -> shard.file.untested().stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the shards that are missing or have runs left. A hunt's shard must have a result, have ended, and have
+     * all lines that its journal had then.
+     */
     public List<WorkShard> unfinished() {
         int count = first.shard().count();
         Set<WorkShard> finished = shards.stream()

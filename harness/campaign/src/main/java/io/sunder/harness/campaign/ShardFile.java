@@ -3,7 +3,9 @@ package io.sunder.harness.campaign;
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.summary.CampaignPlan;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The file {@code shard.json}, which identifies the work and the shard of a directory. It is written before anything
@@ -11,9 +13,12 @@ import java.util.Optional;
  *
  * @param plan the plan of all shards together; it has no entries in a hunt
  * @param hunted the target, if the work is a hunt
- * @param ended whether a hunt has used up its budget; a hunt has no list of runs that would reveal an interruption
+ * @param untested a remark for each reason why no episode of a hunt has some feature, fault or evidence
+ * @param ended the number of lines in the journal of a hunt that has used up its budget. A hunt has no list of runs
+ *     that would reveal an interruption, or an incomplete copy
  */
-public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hunted, boolean ended) {
+public record ShardFile(
+        WorkShard shard, CampaignPlan plan, Optional<String> hunted, List<String> untested, OptionalInt ended) {
     static final String NAME = "shard.json";
 
     public ShardFile {
@@ -27,8 +32,9 @@ public record ShardFile(WorkShard shard, CampaignPlan plan, Optional<String> hun
         return plan.withEntries(shard.of(plan.entries()));
     }
 
-    public ShardFile asEnded() {
-        return new ShardFile(shard, plan, hunted, true);
+    /** Returns the file of a hunt that has ended with a journal of this many lines. */
+    public ShardFile asEnded(int lines) {
+        return new ShardFile(shard, plan, hunted, untested, OptionalInt.of(lines));
     }
 
     /** Returns the file in a directory, or empty if there is none. */

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunKey;
@@ -22,14 +23,18 @@ import io.sunder.harness.io.console.Console.ScreenLine;
 import io.sunder.harness.io.console.TerminalSummary;
 import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.report.SimulationSummary;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.histories.verdict.GuaranteeText;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -104,8 +109,13 @@ public final class CampaignOutput implements ResultListener {
     }
 
     @Override
-    public void comparing(String state) {
-        console.progress("comparing " + state);
+    public void triaging(String step) {
+        console.progress(step);
+    }
+
+    @Override
+    public void followedUp(RunSummary result, String remark) {
+        console.print("triage     " + result.key() + ": " + remark);
     }
 
     @Override
@@ -152,7 +162,9 @@ public final class CampaignOutput implements ResultListener {
         TerminalSummary summary = report.decision().summary();
         report.damage().ifPresent(damage -> summary.add(Rank.ESSENTIAL, "damage", damage));
         List<RunSummary> unexpected = report.unexpected();
+        Set<List<FindingCause>> listed = new HashSet<>();
         List<String> reasons = unexpected.stream()
+                .filter(result -> !report.episodes() || listed.add(FindingCause.allOf(result)))
                 .map(result -> result.key() + ": "
                         + result.reason().lines().findFirst().orElse(""))
                 .toList();
@@ -197,6 +209,12 @@ public final class CampaignOutput implements ResultListener {
                 .findFirst()
                 .ifPresent(run -> summary.addNext(
                         NextCommands.command("explain " + NextCommands.word(run.path())), "the first violation"));
+        unexpected.stream()
+                .flatMap(result -> result.directory().stream())
+                .map(RunDirectory::shrunk)
+                .filter(Files::exists)
+                .findFirst()
+                .ifPresent(file -> summary.addPath("shrunk", NextCommands.relative(file)));
         return summary;
     }
 

@@ -4,6 +4,7 @@ import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.shrink.ShrinkDirectory;
 import io.sunder.harness.campaign.shrink.ShrinkListener;
@@ -99,6 +100,7 @@ final class ShrinkCommand implements Callable<Integer> {
             }
             ParallelRunner runner = new ParallelRunner(shutdown.runs());
             TimeBudget time = new TimeBudget(budget);
+            Symptom symptom = task.run().symptom(task.anomaly());
             ShrinkListener progress = new ShrinkProgress(console);
             boolean isReal = task.run().runtime().hasRealNodes();
             boolean isChosen = options.runtime.choice().runtime().isPresent();
@@ -109,8 +111,9 @@ final class ShrinkCommand implements Callable<Integer> {
                 console.print("          in simulation first; with --runtime, the search stays on real nodes");
                 simulated.get().run().runtime().prepare(console);
                 console.progress("starting the first run");
-                ShrinkReport report =
-                        simulated.get().shrink(runner, List.of(task.run()), directory, fresh.enabled, time, progress);
+                ShrinkReport report = simulated
+                        .get()
+                        .shrink(symptom, runner, List.of(task.run()), directory, fresh.enabled, time, progress);
                 if (report.history().isPresent() || runner.isStopped()) {
                     return conclude(report, true, directory, console);
                 }
@@ -119,7 +122,8 @@ final class ShrinkCommand implements Callable<Integer> {
             List<SavedRun> real = isReal || isChosen ? List.of() : onRealNodes(task.run(), console);
             console.progress("starting the first run");
             boolean anew = fresh.enabled || simulated.isPresent();
-            return conclude(task.shrink(runner, real, directory, anew, time, progress), isReal, directory, console);
+            return conclude(
+                    task.shrink(symptom, runner, real, directory, anew, time, progress), isReal, directory, console);
         }
     }
 

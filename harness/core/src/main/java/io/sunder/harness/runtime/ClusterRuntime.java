@@ -89,11 +89,6 @@ public interface ClusterRuntime {
         return false;
     }
 
-    /** Returns whether consecutive episodes of a hunt share a cluster. */
-    default boolean reusesClusters() {
-        return false;
-    }
-
     /** Returns whether the nodes may come from images, instead of the target's files on this machine. */
     default boolean mayUseImages() {
         return false;

@@ -117,7 +117,8 @@ public record Decision(Result result, String label, String sentence, boolean dam
                 .filter(Item.Sample.class::isInstance)
                 .map(Item.Sample.class::cast)
                 .findFirst();
-        String all = sample.map(drawn -> counted(drawn.executed(), "episode")).orElse(counted(runs.size(), "run"));
+        String all =
+                sample.map(drawn -> counted(drawn.episodes().size(), "episode")).orElse(counted(runs.size(), "run"));
         List<RunItem> losing = runs.stream().filter(run -> run.lost() > 0).toList();
         long presumed = runs.stream().filter(run -> run.has(Standing.PRESUMED)).count();
         String presumption = presumed == 0 ? "" : " (the findings of " + presumed + " are only presumed to be old)";

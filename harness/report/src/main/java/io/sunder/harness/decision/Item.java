@@ -51,10 +51,8 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
     /**
      * The generated episodes of a hunt. The user did not ask for any particular one, so up to a tenth may lack a
      * verdict. A finding counts however few episodes have one.
-     *
-     * @param executed their number, including those without a saved result because their faults had no effect
      */
-    record Sample(List<Item> episodes, long executed) implements Item {
+    record Sample(List<Item> episodes) implements Item {
         public Sample {
             episodes = List.copyOf(episodes);
         }
@@ -78,7 +76,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
 
         /** Returns whether so many episodes were judged that the others do not count. */
         public boolean hasEnough() {
-            return isEnough(judged(), executed);
+            return isEnough(judged(), episodes.size());
         }
 
         @Override
@@ -96,7 +94,7 @@ public sealed interface Item permits RunItem, Item.Check, Item.Untested, Item.Ha
             if (hasEnough()) {
                 return Decision.worst(episodes.stream().filter(Sample::isJudged).toList());
             }
-            Item tooFew = new Untested("only " + judged() + " of " + counted(executed, "episode")
+            Item tooFew = new Untested("only " + judged() + " of " + counted(episodes.size(), "episode")
                     + " reached a verdict, but nine tenths are needed");
             return episodes.isEmpty() ? tooFew : Decision.worst(List.of(tooFew, Decision.worst(episodes)));
         }

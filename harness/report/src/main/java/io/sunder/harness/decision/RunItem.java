@@ -30,7 +30,7 @@ public record RunItem(
     /**
      * Some violations of the run, and how they count.
      *
-     * @param regression their cause, such as {@code premature-commit in orders}, if a reference has shown that the
+     * @param regression their cause, such as {@code premature-commit}, if a reference has shown that the
      *     build under test has introduced it
      */
     public record Finding(ViolationGroup group, Standing standing, Optional<String> regression) {

@@ -13,6 +13,7 @@ import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -44,16 +45,21 @@ public final class Signatures {
      * copies is in several if the copies have different causes.
      *
      * @param run the run directory, if there is one; a replica dump that is missing or damaged explains nothing
-     * @return groups without tickets, the most severe anomaly first, and the broken invariants last
+     * @return groups without tickets, the most severe anomaly first, and the broken invariants last, by time
      */
     public static List<ViolationGroup> of(CheckedHistory checked, Optional<Path> run) {
         Signatures signatures = new Signatures(checked, run);
         checked.verdict().violations().stream()
-                .sorted(Comparator.comparing(found -> found.kind().isInvariant()))
+                .sorted(Comparator.comparingLong(
+                        found -> found.kind().isInvariant() ? firstNanos(found) : Long.MIN_VALUE))
                 .forEach(signatures::add);
         return signatures.counts.entrySet().stream()
                 .map(group -> new ViolationGroup(group.getKey(), group.getValue()))
                 .toList();
+    }
+
+    private static long firstNanos(Findings found) {
+        return found.extents().stream().mapToLong(Extent::detectedNanos).min().orElse(0);
     }
 
     private void add(Findings found) {

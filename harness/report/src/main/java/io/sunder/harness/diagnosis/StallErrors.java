@@ -117,9 +117,9 @@ final class StallErrors {
 
     /**
      * Describes the errors of the first stall or exit, one in each line: exceptions by time, then protocol errors by
-     * frequency. The list is empty if availability is neither violated nor undecided, and no node broke a rule.
+     * frequency. There are none if availability is neither violated nor undecided, and no node broke a rule.
      */
-    static List<String> of(Verdict verdict, HistoryIndex history, TraceFile trace, Optional<Path> run) {
+    static Clues of(Verdict verdict, HistoryIndex history, TraceFile trace, Optional<Path> run) {
         long lastNanos = history.times().lastTime();
         boolean undecided = verdict.unknown().stream()
                 .anyMatch(reason -> reason.guarantees().equals(List.of(Guarantee.AVAILABILITY)));
@@ -132,22 +132,27 @@ final class StallErrors {
                 .map(first -> new StallErrors(verdict, first.fromNanos(), first.detectedNanos()))
                 .or(() -> undecided ? Optional.of(new StallErrors(verdict, lastNanos, lastNanos)) : Optional.empty())
                 .map(errors -> errors.describe(history, trace, run))
-                .orElse(List.of());
+                .orElse(new Clues(List.of(), Optional.empty()));
     }
 
-    private List<String> describe(HistoryIndex history, TraceFile trace, Optional<Path> run) {
+    private Clues describe(HistoryIndex history, TraceFile trace, Optional<Path> run) {
         List<String> lines = new ArrayList<>();
+        List<Tally> exceptions = List.of();
         Optional<Instant> start = history.header().flatMap(HistoryHeader::started);
         try {
             if (run.isPresent() && start.isPresent()) {
-                lines.addAll(first(
-                        MAX_EXCEPTIONS, exceptions(RunDirectory.of(run.get()).nodes(), start.get())));
+                exceptions = exceptions(RunDirectory.of(run.get()).nodes(), start.get());
             }
         } catch (IOException e) {
             lines.add("the server logs cannot be read: " + e);
         }
-        lines.addAll(first(MAX_PROTOCOL_ERRORS, protocolErrors(trace)));
-        return lines;
+        List<Tally> protocolErrors = protocolErrors(trace);
+        lines.addAll(first(MAX_EXCEPTIONS, exceptions));
+        lines.addAll(first(MAX_PROTOCOL_ERRORS, protocolErrors));
+        Stream<Tally> unusual = exceptions.stream().filter(tally -> !isOfFaults(tally));
+        return new Clues(
+                lines,
+                Stream.concat(unusual, protocolErrors.stream()).findFirst().map(tally -> tally.text));
     }
 
     private static List<String> first(int limit, List<Tally> all) {

@@ -13,16 +13,20 @@ import java.util.Optional;
 /**
  * The directory of a finished run, the verdict on its history, and its violations by signature.
  *
- * @param clues the {@link Clues} of the run
+ * @param clues the lines of the run's {@link Clues}
+ * @param stallError see {@link Clues#stallError}
  */
-public record RunResult(RunDirectory directory, Verdict verdict, List<ViolationGroup> violations, List<String> clues) {
+public record RunResult(
+        RunDirectory directory,
+        Verdict verdict,
+        List<ViolationGroup> violations,
+        List<String> clues,
+        Optional<String> stallError) {
     /** Derives the signatures from the history and from the replica dumps in the directory. */
     public static RunResult of(RunDirectory directory, CheckedHistory checked) {
         Optional<Path> run = Optional.of(directory.path());
+        Clues clues = Clues.read(checked.verdict(), checked.history(), checked.trace(), run);
         return new RunResult(
-                directory,
-                checked.verdict(),
-                Signatures.of(checked, run),
-                Clues.of(checked.verdict(), checked.history(), checked.trace(), run));
+                directory, checked.verdict(), Signatures.of(checked, run), clues.lines(), clues.stallError());
     }
 }

@@ -160,19 +160,18 @@ public final class SimulationBench implements Callable<Integer> {
     private SearchCost episodes(ClusterRuntime runtime, int last, Path directory, OngoingRuns runs)
             throws InterruptedException {
         String name = runtime.name();
-        try (EpisodeSeries series = new EpisodeSeries(target, seed, runtime, directory.resolve(name), runs)) {
-            System.out.println(name + ": warm-up " + run(series, warmUp, runs));
-            Supplier<SearchCost> meter = SearchCost.meter();
-            Map<String, Integer> verdicts = run(series, episodes, runs);
-            SearchCost cost = meter.get();
-            System.out.println(name + ": measured " + verdicts);
-            for (int done = warmUp + episodes; done < last; done += EPISODES_PER_PROGRESS_LINE) {
-                int count = Math.min(EPISODES_PER_PROGRESS_LINE, last - done);
-                System.out.println(name + ": to episode " + (done + count) + " " + run(series, count, runs) + ", RSS "
-                        + sampledMegabytes() + " MB");
-            }
-            return cost;
+        EpisodeSeries series = new EpisodeSeries(target, seed, runtime, directory.resolve(name), runs);
+        System.out.println(name + ": warm-up " + run(series, warmUp, runs));
+        Supplier<SearchCost> meter = SearchCost.meter();
+        Map<String, Integer> verdicts = run(series, episodes, runs);
+        SearchCost cost = meter.get();
+        System.out.println(name + ": measured " + verdicts);
+        for (int done = warmUp + episodes; done < last; done += EPISODES_PER_PROGRESS_LINE) {
+            int count = Math.min(EPISODES_PER_PROGRESS_LINE, last - done);
+            System.out.println(name + ": to episode " + (done + count) + " " + run(series, count, runs) + ", RSS "
+                    + sampledMegabytes() + " MB");
         }
+        return cost;
     }
 
     /** Runs episodes, and returns the number with each verdict. */

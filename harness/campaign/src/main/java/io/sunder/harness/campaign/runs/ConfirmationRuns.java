@@ -2,18 +2,16 @@ package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.histories.history.SunderException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 
 /** Tries a simulated finding on real nodes. Only the first run that shows it is kept. */
 public final class ConfirmationRuns {
 
-    private static final int REPLAYS = 4;
+    private static final int MAX_REPLAYS = 4;
 
     private final ParallelRunner runner;
     private final BooleanSupplier outOfTime;
@@ -24,46 +22,33 @@ public final class ConfirmationRuns {
     }
 
     /**
-     * Replays the run in {@code directory} several times, records there how often it shows a symptom, and returns a
-     * remark on the result. A finding stands even if this fails.
+     * Replays a simulated run until it shows a symptom, a few times at most. Records the result in its directory, and
+     * returns a remark on it.
+     *
+     * @throws SunderException if the run cannot be repeated on real nodes
      */
-    public String confirm(Path directory, Symptom symptom) throws InterruptedException {
-        try {
-            SavedRun run = SavedRun.open(directory.toString(), directory).on(Runtimes.byDefault());
-            List<RunSummary> replays = replay(run.plan(run.scenario(false), directory.resolve(nodes())), symptom);
-            Proportion rate = symptom.rate(replays);
-            run.recordConfirmation(symptom, rate);
-            return describe(rate, replays, run.omittedFaults());
-        } catch (SunderException e) {
-            return "not tried on " + nodes() + ": " + e.getMessage();
-        }
-    }
-
-    List<RunSummary> replay(PlannedRun planned, Symptom symptom) throws InterruptedException {
-        return sample(attempt -> planned, symptom, results -> results.size() >= REPLAYS);
+    public String confirm(SavedRun simulated, Symptom symptom) throws InterruptedException {
+        SavedRun run = simulated.on(Runtimes.byDefault());
+        PlannedRun planned = run.plan(run.scenario(false), run.directory().resolve(nodes()));
+        List<RunSummary> replays = untilShown(attempt -> planned, MAX_REPLAYS, symptom);
+        Proportion rate = symptom.rate(replays);
+        run.recordConfirmation(symptom, rate);
+        return describe(rate, replays, run.omittedFaults());
     }
 
     /** Runs the attempts with the numbers from 0 until one shows a symptom, at most {@code limit} of them. */
     public List<RunSummary> untilShown(IntFunction<PlannedRun> attempts, int limit, Symptom symptom)
             throws InterruptedException {
-        return sample(
-                attempts,
-                symptom,
-                results -> results.size() >= limit || results.stream().anyMatch(symptom::isShownBy));
-    }
-
-    private List<RunSummary> sample(
-            IntFunction<PlannedRun> attempts, Symptom symptom, Predicate<List<RunSummary>> enough)
-            throws InterruptedException {
         List<RunSummary> replays = new ArrayList<>();
-        while (!enough.test(replays) && !outOfTime.getAsBoolean()) {
+        while (replays.size() < limit && replays.stream().noneMatch(symptom::isShownBy) && !outOfTime.getAsBoolean()) {
             Optional<RunSummary> replay = runner.sample(attempts.apply(replays.size()), runner.executor());
             if (replay.isEmpty()) {
                 break;
             }
-            boolean firstHit =
-                    symptom.isShownBy(replay.get()) && replays.stream().noneMatch(symptom::isShownBy);
-            replays.add(firstHit ? replay.get() : replay.get().deleteRun());
+            replays.add(
+                    symptom.isShownBy(replay.get())
+                            ? replay.get()
+                            : replay.get().deleteRun());
         }
         return replays;
     }
@@ -74,7 +59,7 @@ public final class ConfirmationRuns {
 
     static String describe(Proportion rate, List<RunSummary> replays, List<String> omittedFaults) {
         if (replays.isEmpty()) {
-            return "not tried on " + nodes() + ", because the hunt ended; use sunder replay RUN --runtime "
+            return "not tried on " + nodes() + ", because the time was up; use sunder replay RUN --runtime "
                     + Runtimes.byDefault().name();
         }
         if (rate.runs() == 0) {

@@ -5,11 +5,10 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.histories.history.SunderException;
-import java.util.Iterator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -20,8 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
@@ -41,7 +38,7 @@ public final class ParallelRunner {
     /** The work between a run's verdict and the saving of its result. */
     @FunctionalInterface
     public interface Conclusion {
-        /** Returns the result to save, and deletes the files of its run that are not needed. Must be thread-safe. */
+        /** Returns the result to report or save, and deletes the files of its run that are not needed. Must be thread-safe. */
         RunSummary apply(PlannedRun planned, RunSummary result) throws InterruptedException;
     }
 
@@ -67,6 +64,16 @@ public final class ParallelRunner {
         return runs.isStopped();
     }
 
+    /** Returns a runner with another executor, which is stopped together with this one. */
+    public ParallelRunner with(RunExecutor other) {
+        return new ParallelRunner(runs, other, nanoTime);
+    }
+
+    /** Starts a budget on the clock that times the runs. */
+    public TimeBudget startBudget(Duration limit) {
+        return new TimeBudget(limit, nanoTime);
+    }
+
     /** Returns the default executor. */
     public RunExecutor executor() {
         return executor;
@@ -88,14 +95,16 @@ public final class ParallelRunner {
      */
     public void runAll(List<PlannedRun> plannedRuns, int jobs, ResultListener listener) throws InterruptedException {
         listener.planned(List.of(), plannedRuns.size());
-        RunQueue queue =
-                new RunQueue(plannedRuns, new TimeBudget(TimeBudget.UNLIMITED), (planned, result) -> result, listener);
-        runJobs(jobs, () -> queue, queue::tick);
+        runEach(
+                RunSource.of(plannedRuns, new TimeBudget(TimeBudget.UNLIMITED)),
+                jobs,
+                (planned, result) -> result,
+                listener);
     }
 
     /**
-     * Executes the runs that have no result in the file, and appends their results. A run that ended in a harness error
-     * is run again, because the problem with the machine may be fixed by now.
+     * Executes the runs that have no result in the file, and appends their results; see
+     * {@link RunSource#missingIn}.
      *
      * @param budget no run starts after it is exhausted
      * @param conclusion called on the job's thread
@@ -108,33 +117,25 @@ public final class ParallelRunner {
             Conclusion conclusion,
             ResultListener listener)
             throws InterruptedException {
-        List<RunSummary> earlier = file
-                .latest(plannedRuns.stream().map(PlannedRun::key).toList())
-                .stream()
-                .filter(RunSummary::hasVerdict)
-                .toList();
-        Set<RunKey> done = earlier.stream().map(RunSummary::key).collect(Collectors.toSet());
-        List<PlannedRun> remaining = plannedRuns.stream()
-                .filter(planned -> !done.contains(planned.key()))
-                .toList();
-        listener.planned(earlier, remaining.size());
-        RunQueue queue = new RunQueue(
-                remaining, budget, (planned, result) -> file.add(conclusion.apply(planned, result)), listener);
-        runJobs(jobs, () -> queue, queue::tick);
+        runEach(
+                RunSource.missingIn(file, plannedRuns, budget, listener),
+                jobs,
+                (planned, result) -> file.add(conclusion.apply(planned, result)),
+                listener);
     }
 
     /**
-     * Runs jobs in parallel. Each job executes the runs of its source until there are no more or the runner is stopped.
-     * If a source throws an exception, this method stops all runs, waits for the other jobs, and rethrows it.
+     * Executes the runs of a source, {@code jobs} at a time, until there are no more or the runner is stopped. If the
+     * source or the conclusion throws an exception, this method stops all runs, waits for them, and rethrows it.
      *
-     * @param sources called once for each job, on the job's thread
-     * @param tick called about twice a second on the calling thread, for a progress display
+     * @param conclusion called on the job's thread; the listener receives what it returns
      */
-    public void runJobs(int jobs, Supplier<? extends RunSource> sources, Runnable tick) throws InterruptedException {
+    public void runEach(RunSource source, int jobs, Conclusion conclusion, ResultListener listener)
+            throws InterruptedException {
         ExecutorService pool = Executors.newFixedThreadPool(jobs);
         CompletionService<Boolean> completions = new ExecutorCompletionService<>(pool);
         for (int job = 0; job < jobs; job++) {
-            var unused = completions.submit(() -> runJob(sources.get()));
+            var unused = completions.submit(() -> runJob(source, conclusion, listener));
         }
         pool.shutdown();
         int running = jobs;
@@ -142,7 +143,7 @@ public final class ParallelRunner {
             while (running > 0) {
                 Future<Boolean> finished = completions.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
                 if (finished == null) {
-                    tick.run();
+                    inform(listener::tick);
                 } else {
                     finished.get();
                     running--;
@@ -159,22 +160,28 @@ public final class ParallelRunner {
         }
     }
 
-    private boolean runJob(RunSource source) throws InterruptedException {
-        try (source) {
-            while (!isStopped()) {
-                Optional<PlannedRun> planned = source.next();
-                if (planned.isEmpty()) {
-                    break;
-                }
-                // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
-                Optional<RunSummary> result =
-                        run(planned.get(), source.executor(), partial -> partial.status() == Status.INVALID);
-                if (result.isPresent()) {
-                    source.completed(planned.get(), result.get());
-                }
+    private boolean runJob(RunSource source, Conclusion conclusion, ResultListener listener)
+            throws InterruptedException {
+        while (!isStopped()) {
+            Optional<PlannedRun> next = source.next();
+            if (next.isEmpty()) {
+                break;
             }
-            return true;
+            PlannedRun planned = next.get();
+            inform(() -> listener.started(planned));
+            // A partial run cannot show that the cluster is correct, but an anomaly in it is real.
+            Optional<RunSummary> result = run(planned, executor, partial -> partial.status() == Status.INVALID);
+            if (result.isPresent()) {
+                RunSummary concluded = conclusion.apply(planned, result.get());
+                inform(() -> listener.completed(planned, concluded));
+            }
         }
+        return true;
+    }
+
+    /** Calls a listener, one job at a time. */
+    private synchronized void inform(Runnable call) {
+        call.run();
     }
 
     /** Stops the remaining runs, whose nodes would otherwise outlive the caller. */
@@ -218,47 +225,5 @@ public final class ParallelRunner {
         String stackTrace = ExceptionUtils.getStackTrace(error);
         System.err.print(SecretSettings.maskedText(
                 "sunder: unexpected error in " + key.scenario() + " seed " + key.seed() + ": " + stackTrace));
-    }
-
-    /** A fixed list of runs that all jobs share. */
-    private final class RunQueue implements RunSource {
-        private final Iterator<PlannedRun> plannedRuns;
-        private final TimeBudget budget;
-        private final Conclusion save;
-        private final ResultListener listener;
-
-        RunQueue(List<PlannedRun> plannedRuns, TimeBudget budget, Conclusion save, ResultListener listener) {
-            this.plannedRuns = plannedRuns.iterator();
-            this.budget = budget;
-            this.save = save;
-            this.listener = listener;
-        }
-
-        @Override
-        public synchronized Optional<PlannedRun> next() {
-            if (!plannedRuns.hasNext() || budget.isExhausted()) {
-                return Optional.empty();
-            }
-            PlannedRun planned = plannedRuns.next();
-            listener.started(planned);
-            return Optional.of(planned);
-        }
-
-        @Override
-        public RunExecutor executor() {
-            return executor;
-        }
-
-        @Override
-        public void completed(PlannedRun planned, RunSummary result) throws InterruptedException {
-            RunSummary saved = save.apply(planned, result);
-            synchronized (this) {
-                listener.completed(planned, saved);
-            }
-        }
-
-        synchronized void tick() {
-            listener.tick();
-        }
     }
 }

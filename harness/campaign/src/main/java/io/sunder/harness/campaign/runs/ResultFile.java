@@ -13,12 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.ArrayUtils;
@@ -29,14 +31,25 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The file {@code results.jsonl}: one JSON object per line, appended as each run ends, so that interrupted work can
- * be resumed. An incomplete last line is ignored, and its run is repeated. Thread-safe. All methods throw
+ * The journal {@code results.jsonl}: one JSON object per line, appended as each run ends and whenever its result
+ * changes, so that interrupted work can be resumed. The last line of a run applies. An incomplete last line is ignored,
+ * and its run is repeated. Thread-safe. All methods throw
  * {@link RunException} if the file cannot be read or written, or if a complete line is not a result.
  */
 public final class ResultFile {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Path file;
+
+    /** The parsed lines, which are valid as long as the file has the size and the time of {@link #parsedAt}. */
+    private final List<RunSummary> parsed = new ArrayList<>();
+
+    private Optional<Stamp> parsedAt = Optional.empty();
+
+    /** The number of bytes in the parsed lines. */
+    private long parsedBytes;
+
+    private record Stamp(long size, FileTime modified) {}
 
     /** Creates an accessor for the result file in a directory. Neither has to exist. */
     public ResultFile(Path directory) {
@@ -52,17 +65,22 @@ public final class ResultFile {
     public synchronized RunSummary add(RunSummary result) {
         return RunException.wrapIo(file + " cannot be written", () -> {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            int length = completeLines().length;
+            refresh();
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                channel.truncate(length);
+                channel.truncate(parsedBytes);
             }
-            Files.writeString(file, line(result), StandardOpenOption.APPEND);
+            String line = line(result);
+            Files.writeString(file, line, StandardOpenOption.APPEND);
+            parsed.add(parse(line, parsed.size() + 1));
+            parsedAt = stamp();
+            parsedBytes = parsedAt.orElseThrow().size;
             return result;
         });
     }
 
-    /** Replaces all results. */
+    /** Replaces all results, as a merge does. */
     public synchronized void write(List<RunSummary> results) {
+        parsedAt = Optional.empty();
         RunDirectory.write(file, results.stream().map(ResultFile::line).collect(Collectors.joining()));
     }
 
@@ -73,19 +91,19 @@ public final class ResultFile {
         return changed.equals(saved) ? saved : add(changed);
     }
 
-    /** Removes the results of a run. */
-    public synchronized void remove(RunKey key) {
-        write(read().stream().filter(result -> !result.key().equals(key)).toList());
+    /** Applies a baseline to all results, and appends those whose tickets change. */
+    public synchronized void classify(Baseline baseline) {
+        for (RunSummary saved : latest()) {
+            RunSummary classified = saved.against(baseline);
+            if (!classified.equals(saved)) {
+                add(classified);
+            }
+        }
     }
 
-    /** Applies a baseline to all results. The file is written only if a ticket changes. */
-    public synchronized void classify(Baseline baseline) {
-        List<RunSummary> saved = read();
-        List<RunSummary> classified =
-                saved.stream().map(result -> result.against(baseline)).toList();
-        if (!classified.equals(saved)) {
-            write(classified);
-        }
+    /** Returns a result with its run in this directory, ready for changes; see {@link RunStore#adopt}. */
+    public RunSummary adopt(RunSummary result) {
+        return new RunStore(file.resolveSibling("")).adopt(result);
     }
 
     /** Deletes the file. */
@@ -95,11 +113,31 @@ public final class ResultFile {
 
     /** Returns all results in the order in which they were added. */
     public synchronized List<RunSummary> read() {
-        List<RunSummary> results = new ArrayList<>();
-        new String(completeLines(), StandardCharsets.UTF_8)
-                .lines()
-                .forEach(line -> results.add(parse(line, results.size() + 1)));
-        return results;
+        refresh();
+        return List.copyOf(parsed);
+    }
+
+    /** Parses the file, unless it is unchanged. A long hunt reads its journal after each of thousands of episodes. */
+    private void refresh() {
+        Optional<Stamp> now = stamp();
+        if (now.isEmpty() || !now.equals(parsedAt)) {
+            parsedAt = Optional.empty();
+            parsed.clear();
+            byte[] lines = completeLines();
+            new String(lines, StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> parsed.add(parse(line, parsed.size() + 1)));
+            parsedBytes = lines.length;
+            parsedAt = now;
+        }
+    }
+
+    private Optional<Stamp> stamp() {
+        return RunException.wrapIo(
+                file + " cannot be read",
+                () -> exists()
+                        ? Optional.of(new Stamp(Files.size(file), Files.getLastModifiedTime(file)))
+                        : Optional.empty());
     }
 
     /** Returns the latest result of each key. */
@@ -156,13 +194,21 @@ public final class ResultFile {
                 new Liveness(
                         node.path("unavailable-ms").asLong(0),
                         node.path("recovered").asBoolean(true),
-                        node.path("exercised").asBoolean(true)),
+                        node.path("exercised").asBoolean(true),
+                        node.path("started").asBoolean(true),
+                        node.optional("stall-error").map(JsonNode::asString)),
                 node.path("message").asString(""),
                 node.path("seconds").asDouble(0),
                 node.path("folder").asString(""),
                 node.path("details").valueStream().map(JsonNode::asString).toList(),
                 ProvenanceJson.read(node),
-                RunFindings.read(node));
+                RunFindings.read(node),
+                node.optional("origin")
+                        .map(origin -> new Origin(
+                                origin.required("work").asString(),
+                                origin.required("work-seed").asLong(),
+                                origin.required("number").asLong(),
+                                origin.required("seed").asLong())));
     }
 
     private RunException corrupt(int line, String reason, RuntimeException cause) {
@@ -187,13 +233,21 @@ public final class ResultFile {
         if (!result.liveness().equals(Liveness.OK)) {
             node.put("unavailable-ms", result.liveness().unavailableMs())
                     .put("recovered", result.liveness().recovered())
-                    .put("exercised", result.liveness().tested());
+                    .put("exercised", result.liveness().tested())
+                    .put("started", result.liveness().started());
+            result.liveness().error().ifPresent(error -> node.put("stall-error", error));
         }
         result.findings().write(node);
         result.details().forEach(detail -> node.withArrayProperty("details").add(detail));
         node.put("message", result.message())
                 .put("seconds", Math.round(result.seconds() * 10) / 10.0)
                 .put("folder", result.runPath());
+        result.origin()
+                .ifPresent(origin -> node.putObject("origin")
+                        .put("work", origin.work())
+                        .put("work-seed", origin.workSeed())
+                        .put("number", origin.number())
+                        .put("seed", origin.seed()));
         result.provenance().ifPresent(tested -> ProvenanceJson.put(node, tested));
         return node;
     }

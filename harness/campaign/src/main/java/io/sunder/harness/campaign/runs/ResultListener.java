@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.List;
 
-/** Receives the progress of a list of runs. Calls never overlap, except with those about a comparison. */
+/** Receives the progress of a list of runs. Calls never overlap, except with those about triage. */
 @FunctionalInterface
 public interface ResultListener {
     /**
@@ -22,8 +22,11 @@ public interface ResultListener {
     /** Called when the comparison with a reference has decided a finding of a result, or has added the result. */
     default void compared(RunSummary result) {}
 
-    /** Called before each run of the comparison with a reference, with the state of its finding. */
-    default void comparing(String state) {}
+    /** Called before each step of triage, with a phrase such as {@code shrinking episode 4}. */
+    default void triaging(String step) {}
+
+    /** Called when triage has shrunk or confirmed a result, with the remark that it has added. */
+    default void followedUp(RunSummary result, String remark) {}
 
     /** Called about twice a second while runs are in progress. */
     default void tick() {}

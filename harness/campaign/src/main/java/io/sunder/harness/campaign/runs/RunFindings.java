@@ -6,6 +6,7 @@ import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalySelector;
@@ -14,6 +15,7 @@ import io.sunder.histories.verdict.GuaranteesJson;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,31 +31,46 @@ import tools.jackson.databind.node.ObjectNode;
  * @param gaps the reasons for an unknown verdict that {@linkplain EvidenceGaps count}
  * @param expectedAnomalies the anomalies that the scenario expects, if it names any
  * @param guarantees what happened, and the status of each guarantee
- * @param compared the results of the comparison with a reference build
+ * @param triaged what triage has added
  */
 public record RunFindings(
         List<ViolationGroup> groups,
         List<String> gaps,
         Set<AnomalySelector> expectedAnomalies,
         Guarantees guarantees,
-        Compared compared) {
+        Triaged triaged) {
 
     /**
-     * What the comparison with a reference has added to a run.
+     * What triage has added to a run.
      *
-     * @param attributions the result for each group that was compared; the keys have no ticket
+     * @param attributions the result for each group that was compared with a reference; the keys have no ticket
      * @param seconds the duration of the runs that were made for it
      * @param steps the number of steps of the run's simulation; 0 on real nodes
      */
-    public record Compared(Map<ViolationGroup, FindingAttribution> attributions, double seconds, long steps) {
+    public record Triaged(
+            Map<ViolationGroup, FindingAttribution> attributions, double seconds, long steps, Stage stage) {
 
-        /** No comparison. */
-        public static final Compared NONE = new Compared(Map.of(), 0, 0);
+        /** The state of a run that triage has not touched. */
+        public static final Triaged NONE = new Triaged(Map.of(), 0, 0, Stage.FOUND);
 
-        public Compared {
+        public Triaged {
             attributions = Map.copyOf(attributions);
         }
+
+        /** Returns the state after a step that took some seconds. */
+        public Triaged reached(Stage next, double moreSeconds) {
+            return new Triaged(attributions, seconds + moreSeconds, steps, next);
+        }
     }
+
+    /** How far triage has come with shrinking and confirming a run. */
+    public enum Stage {
+        FOUND,
+        /** It was simulated, and has yet to be tried on real nodes. */
+        SHRUNK,
+        FINISHED
+    }
+
     /** The findings of a run without a verdict. */
     public static final RunFindings NONE = new RunFindings(List.of(), List.of(), Set.of(), Guarantees.NONE);
 
@@ -69,17 +86,17 @@ public record RunFindings(
             List<String> gaps,
             Set<AnomalySelector> expectedAnomalies,
             Guarantees guarantees) {
-        this(groups, gaps, expectedAnomalies, guarantees, Compared.NONE);
+        this(groups, gaps, expectedAnomalies, guarantees, Triaged.NONE);
     }
 
-    /** Returns a copy with another state of the comparison. */
-    public RunFindings withCompared(Compared state) {
+    /** Returns a copy with another state of triage. */
+    public RunFindings withTriaged(Triaged state) {
         return new RunFindings(groups, gaps, expectedAnomalies, guarantees, state);
     }
 
     /** Returns the result of a group's comparison with a reference, if it had one. */
     public Optional<FindingAttribution> attribution(ViolationGroup group) {
-        return Optional.ofNullable(compared.attributions.get(group.withTicket(Optional.empty())));
+        return Optional.ofNullable(triaged.attributions.get(group.withTicket(Optional.empty())));
     }
 
     /** Returns whether a group was compared with this result. */
@@ -106,14 +123,17 @@ public record RunFindings(
                 .toList();
     }
 
-    /** Describes the causes that were compared, the worst first; empty if there is none. */
+    /** Describes the worst of the causes that were compared; empty if there is none. */
     public String describeComparison() {
-        return attributions().stream().map(FindingAttribution::toString).collect(Collectors.joining("; "));
+        return attributions().stream()
+                .findFirst()
+                .map(FindingAttribution::toString)
+                .orElse("");
     }
 
     /** Returns a copy with other groups. */
     public RunFindings withGroups(List<ViolationGroup> newGroups) {
-        return new RunFindings(newGroups, gaps, expectedAnomalies, guarantees, compared);
+        return new RunFindings(newGroups, gaps, expectedAnomalies, guarantees, triaged);
     }
 
     /** Returns whether the groups contain all violations, given as numbers by anomaly name. */
@@ -134,10 +154,10 @@ public record RunFindings(
                         .map(name -> AnomalySelector.named(name).orElseGet(() -> anomaly(name)))
                         .collect(Collectors.toSet()),
                 GuaranteesJson.read(result),
-                compared(result));
+                triaged(result));
     }
 
-    private static Compared compared(JsonNode result) {
+    private static Triaged triaged(JsonNode result) {
         Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>();
         for (JsonNode node : result.path("findings")) {
             if (node.has("comparison")) {
@@ -149,10 +169,11 @@ public record RunFindings(
                                 node.required("evidence").asString()));
             }
         }
-        return new Compared(
+        return new Triaged(
                 attributions,
-                result.path("comparison-seconds").asDouble(0),
-                result.path("steps").asLong(0));
+                result.path("triage-seconds").asDouble(0),
+                result.path("steps").asLong(0),
+                Stage.valueOf(result.path("triage").asString("found").toUpperCase(Locale.ROOT)));
     }
 
     private static ViolationGroup group(JsonNode node) {
@@ -203,9 +224,10 @@ public record RunFindings(
                             .put("cause", found.cause())
                             .put("evidence", found.evidence()));
         }
-        if (!compared.attributions.isEmpty()) {
-            result.put("comparison-seconds", Math.round(compared.seconds * 10) / 10.0)
-                    .put("steps", compared.steps);
+        if (!triaged.equals(Triaged.NONE)) {
+            result.put("triage", YamlValue.keyword(triaged.stage))
+                    .put("triage-seconds", Math.round(triaged.seconds * 10) / 10.0)
+                    .put("steps", triaged.steps);
         }
         gaps.forEach(reason -> result.withArrayProperty("gaps").add(reason));
         expectedAnomalies.forEach(

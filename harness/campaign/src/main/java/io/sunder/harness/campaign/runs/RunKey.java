@@ -10,8 +10,15 @@ public record RunKey(String scenario, long seed) {
     /** The scenario name of a hunt's episodes. */
     public static final String HUNT = "hunt";
 
+    /** The scenario name of the results that a hunt's comparison with a reference has added. */
+    public static final String HUNT_RERUN = "hunt-rerun";
+
     @Override
     public String toString() {
-        return scenario.equals(HUNT) ? "episode " + seed : scenario + " seed " + seed;
+        return switch (scenario) {
+            case HUNT -> "episode " + seed;
+            case HUNT_RERUN -> "rerun " + seed;
+            default -> scenario + " seed " + seed;
+        };
     }
 }

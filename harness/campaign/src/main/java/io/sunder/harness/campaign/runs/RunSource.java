@@ -1,21 +1,40 @@
 package io.sunder.harness.campaign.runs;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 
-/** Chooses the runs of a job of a {@link ParallelRunner}. A source that several jobs share must be thread-safe. */
-public interface RunSource extends AutoCloseable {
-    /** Returns the next run, or empty to finish the job. */
+/** Supplies the runs of a {@link ParallelRunner}. All jobs share it, so it must be thread-safe. */
+@FunctionalInterface
+public interface RunSource {
+    /** Returns the next run, or empty to finish the job. The job may do other work in this call. */
     Optional<PlannedRun> next() throws InterruptedException;
 
-    /** Returns the executor for the runs of this source. */
-    RunExecutor executor();
+    /** Returns a source of these runs, in their order, until a budget is exhausted. */
+    static RunSource of(List<PlannedRun> plannedRuns, TimeBudget budget) {
+        Queue<PlannedRun> remaining = new ConcurrentLinkedQueue<>(plannedRuns);
+        return () -> budget.isExhausted() ? Optional.empty() : Optional.ofNullable(remaining.poll());
+    }
 
     /**
-     * Receives the result of a run, on the job's thread. Not called for a run that was stopped without a result.
+     * Returns a source of the runs that have no verdict in a file, and tells a listener of both kinds. A run that ended
+     * in a harness error is run again, because the problem with the machine may be fixed by now.
      */
-    void completed(PlannedRun planned, RunSummary result) throws InterruptedException;
-
-    /** Releases the job's resources, such as a reused cluster. Called on the job's thread, also after an exception. */
-    @Override
-    default void close() {}
+    static RunSource missingIn(
+            ResultFile file, List<PlannedRun> plannedRuns, TimeBudget budget, ResultListener listener) {
+        List<RunSummary> earlier = file
+                .latest(plannedRuns.stream().map(PlannedRun::key).toList())
+                .stream()
+                .filter(RunSummary::hasVerdict)
+                .toList();
+        Set<RunKey> done = earlier.stream().map(RunSummary::key).collect(Collectors.toSet());
+        List<PlannedRun> remaining = plannedRuns.stream()
+                .filter(planned -> !done.contains(planned.key()))
+                .toList();
+        listener.planned(earlier, remaining.size());
+        return of(remaining, budget);
+    }
 }

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param details sentences about the first violation: its truncations and elections, then the faults around it
  * @param provenance what was tested; empty if the run has no verdict
  * @param findings the violations by signature
+ * @param origin how to build its scenario again; present in the results of a campaign or hunt
  */
 public record RunSummary(
         RunKey key,
@@ -57,7 +58,36 @@ public record RunSummary(
         String runPath,
         List<String> details,
         Optional<Provenance> provenance,
-        RunFindings findings) {
+        RunFindings findings,
+        Optional<Origin> origin) {
+
+    /** Creates a result without an origin. */
+    public RunSummary(
+            RunKey key,
+            Status status,
+            Status expected,
+            Map<String, Long> violations,
+            Liveness liveness,
+            String message,
+            double seconds,
+            String runPath,
+            List<String> details,
+            Optional<Provenance> provenance,
+            RunFindings findings) {
+        this(
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                Optional.empty());
+    }
 
     public RunSummary {
         violations = Collections.unmodifiableMap(new LinkedHashMap<>(violations));
@@ -97,10 +127,13 @@ public record RunSummary(
      *     {@code unavailable-limit}, otherwise 0
      * @param recovered false if the cluster did not recover, or could not be read, after all faults were healed
      * @param tested false if no record was acknowledged before the last fault ended
+     * @param started false if the cluster never became ready
+     * @param error the exception or the protocol error that came with a stall
      */
-    public record Liveness(long unavailableMs, boolean recovered, boolean tested) {
+    public record Liveness(
+            long unavailableMs, boolean recovered, boolean tested, boolean started, Optional<String> error) {
         /** No finding. */
-        public static final Liveness OK = new Liveness(0, true, true);
+        public static final Liveness OK = new Liveness(0, true, true, true, Optional.empty());
 
         /** Returns the findings of a run. A failed read that one of its violations explains is not a further one. */
         static Liveness of(RunResult run) {
@@ -117,7 +150,9 @@ public record RunSummary(
                     && !verdict.hasUnknown(UnknownReason.Category.HARNESS);
             boolean tested = verdict.unknown().stream()
                     .noneMatch(reason -> reason.kind() == UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
-            return new Liveness(unavailableMs, !clusterFailed, tested);
+            boolean started = verdict.unknown().stream()
+                    .noneMatch(reason -> reason.kind() == UnknownReason.Kind.CLUSTER_NOT_READY);
+            return new Liveness(unavailableMs, !clusterFailed, tested, started, run.stallError());
         }
     }
 
@@ -331,14 +366,52 @@ public record RunSummary(
         return withRunPath("");
     }
 
+    public RunSummary withOrigin(Origin origin) {
+        return new RunSummary(
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                Optional.of(origin));
+    }
+
     public RunSummary withKey(RunKey key) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 
     public RunSummary withStatus(Status status) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 
     /** Returns a copy that counts as a run without any symptom. */
@@ -354,22 +427,56 @@ public record RunSummary(
                 runPath,
                 details,
                 provenance,
-                findings);
+                findings,
+                origin);
     }
 
     public RunSummary withSeconds(double seconds) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 
     public RunSummary withRunPath(String runPath) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 
     public RunSummary withDetails(List<String> details) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 
     /** Returns a copy with a sentence before its details. */
@@ -379,6 +486,17 @@ public record RunSummary(
 
     public RunSummary withFindings(RunFindings findings) {
         return new RunSummary(
-                key, status, expected, violations, liveness, message, seconds, runPath, details, provenance, findings);
+                key,
+                status,
+                expected,
+                violations,
+                liveness,
+                message,
+                seconds,
+                runPath,
+                details,
+                provenance,
+                findings,
+                origin);
     }
 }

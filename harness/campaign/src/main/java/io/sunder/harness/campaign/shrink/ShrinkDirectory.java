@@ -111,11 +111,7 @@ public final class ShrinkDirectory {
      * @return the new file, or the run's complete history if no small part proves the anomaly
      */
     public Path writeHistory(Path run, AnomalySelector kind) {
-        return writeSlice(run, kind, path.resolve(HISTORY));
-    }
-
-    /** Like {@link #writeHistory}, but writes to the file {@code slice}, which may be in any directory. */
-    public static Path writeSlice(Path run, AnomalySelector kind, Path slice) {
+        Path slice = path.resolve(HISTORY);
         Path complete = RunDirectory.of(run).history();
         try {
             Slicer.cut(complete, Requirements.DEFAULT, new FindingChoice.Named(kind, 1), slice);

@@ -45,6 +45,7 @@ final class ShrinkJob implements ShrinkListener {
 
     ShrinkJob(
             ShrinkTask task,
+            Symptom symptom,
             ParallelRunner runner,
             ShrinkDirectory directory,
             TimeBudget budget,
@@ -54,7 +55,7 @@ final class ShrinkJob implements ShrinkListener {
         this.directory = directory;
         this.budget = budget;
         this.listener = listener;
-        this.symptom = task.run().symptom(task.anomaly());
+        this.symptom = symptom;
         this.store = new RunStore(directory.path()).root();
         this.search = task.written().map(PartSearch::new);
     }

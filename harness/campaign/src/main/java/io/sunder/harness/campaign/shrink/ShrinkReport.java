@@ -70,6 +70,20 @@ public record ShrinkReport(
         return String.join("\n", lines);
     }
 
+    /** Returns one line on the size of the result, such as {@code shrunk to 1 of 7 faults and 1 of 6 partitions}. */
+    public String remark() {
+        if (history.isEmpty()) {
+            return "not shrunk: " + result.unfinished().orElseThrow();
+        }
+        Scenario smallest = result.smallest().orElseThrow();
+        Scenario original = task.original();
+        return "shrunk to " + smallest.faults().size() + " of "
+                + original.faults().size() + " faults and "
+                + smallest.partitions().size() + " of " + original.partitions().size() + " partitions, "
+                + task.describe(smallest, result.rate())
+                + (result.unfinished().isPresent() ? "; 'sunder shrink' may go further" : "");
+    }
+
     /** Returns the summary and a table of all decisions in Markdown. */
     String markdown() {
         StringBuilder text = new StringBuilder("""

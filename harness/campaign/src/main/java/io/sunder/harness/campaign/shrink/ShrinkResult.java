@@ -33,18 +33,6 @@ public record ShrinkResult(
         decisions = List.copyOf(decisions);
     }
 
-    /**
-     * Returns the result of shrinking {@link #smallest} further, or this result if that did not reproduce the symptom.
-     */
-    public ShrinkResult followedBy(ShrinkResult next) {
-        if (next.smallest.isEmpty() || next.rate.hits() == 0) {
-            return this;
-        }
-        List<Decision> all = new ArrayList<>(decisions);
-        all.addAll(next.decisions);
-        return new ShrinkResult(originalRate, next.smallest, next.rate, next.run, next.settings, all, next.unfinished);
-    }
-
     /** Returns this result with another scenario that was kept. */
     ShrinkResult withSmallest(Decision kept) {
         return new ShrinkResult(

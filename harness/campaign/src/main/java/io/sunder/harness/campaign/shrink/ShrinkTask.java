@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -77,11 +78,13 @@ public record ShrinkTask(
     /**
      * Starts or resumes the shrinking. Writes the smallest scenario, a summary and a short history to the directory.
      *
+     * @param symptom what each smaller scenario must show, usually the run's {@link SavedRun#symptom} of the anomaly
      * @param real the run on the real nodes on which a simulated result must also fail; the first that works is used
      * @param fresh whether to delete the earlier results in the directory
      * @throws UsageException if the directory is in use, or has the results of another task
      */
     public ShrinkReport shrink(
+            Symptom symptom,
             ParallelRunner runner,
             List<SavedRun> real,
             ShrinkDirectory directory,
@@ -92,7 +95,7 @@ public record ShrinkTask(
         DirectoryLock lock = DirectoryLock.acquire(directory.path());
         try (lock) {
             directory.open(identity(), fresh);
-            return new ShrinkJob(this, runner, directory, budget, listener).run(real);
+            return new ShrinkJob(this, symptom, runner, directory, budget, listener).run(real);
         }
     }
 

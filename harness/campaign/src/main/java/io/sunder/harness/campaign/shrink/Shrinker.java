@@ -147,16 +147,6 @@ public final class Shrinker {
                 this::reduceSettings);
     }
 
-    /** Like {@link #shrink(Scenario, Scenario)}, but only removes faults, which takes far fewer runs. */
-    public ShrinkResult shrinkFaults(Scenario original) throws InterruptedException {
-        return minimize(original, () -> reduceFaults(smallest(), new FaultTimes(original)));
-    }
-
-    /** Like {@link #shrink(Scenario, Scenario)}, but only removes topics, partitions and settings. */
-    public ShrinkResult shrinkSetup(Scenario original) throws InterruptedException {
-        return minimize(original, () -> reduceGreedily(PartitionReductions.all()), this::reduceSettings);
-    }
-
     /** Measures the original, and then runs and confirms each phase. */
     ShrinkResult minimize(Scenario original, Phase... phases) throws InterruptedException {
         try {

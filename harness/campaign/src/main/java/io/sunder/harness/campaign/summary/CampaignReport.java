@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The content of all summaries of a campaign or hunt.
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param shortfalls the reasons, other than missing runs, why the work cannot pass even if no result fails
  * @param comparison the comparison with an earlier campaign, if one was requested
  * @param baseline the known findings that were applied to the results
- * @param episodes for a hunt, the number of episodes that have run, with or without a saved result
+ * @param episodes whether the results are those of a hunt's generated episodes
  */
 public record CampaignReport(
         Instant at,
@@ -44,7 +44,8 @@ public record CampaignReport(
         List<String> shortfalls,
         Optional<Comparison> comparison,
         Baseline baseline,
-        OptionalInt episodes) {
+        boolean episodes) {
+    private static final int MAX_ANOMALY_CHARS = 60;
     private static final int MAX_NAMED_RUNS = 10;
 
     public CampaignReport {
@@ -74,15 +75,7 @@ public record CampaignReport(
     /** Returns a report that has only these results and their files. */
     public static CampaignReport of(CampaignPlan plan, List<RunSummary> results, Map<RunKey, List<String>> files) {
         return new CampaignReport(
-                Instant.now(),
-                plan,
-                results,
-                files,
-                List.of(),
-                plan.skipped(),
-                Optional.empty(),
-                Baseline.NONE,
-                OptionalInt.empty());
+                Instant.now(), plan, results, files, List.of(), plan.skipped(), Optional.empty(), Baseline.NONE, false);
     }
 
     public CampaignReport withPlan(CampaignPlan plan) {
@@ -93,10 +86,9 @@ public record CampaignReport(
         return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, episodes);
     }
 
-    /** Returns a copy whose results are generated episodes, of which this many have run. */
-    public CampaignReport asEpisodes(int executed) {
-        return new CampaignReport(
-                at, plan, results, files, remarks, shortfalls, comparison, baseline, OptionalInt.of(executed));
+    /** Returns a copy whose results are generated episodes. */
+    public CampaignReport asEpisodes() {
+        return new CampaignReport(at, plan, results, files, remarks, shortfalls, comparison, baseline, true);
     }
 
     /** Returns the result and the first line. The items are the planned runs, and the shortfalls. */
@@ -116,9 +108,7 @@ public record CampaignReport(
     }
 
     private Optional<Item.Sample> sample() {
-        return episodes.stream()
-                .mapToObj(executed -> new Item.Sample(runs(), executed))
-                .findFirst();
+        return episodes ? Optional.of(new Item.Sample(runs())) : Optional.empty();
     }
 
     /** Returns the results that count: all, unless they are episodes of which enough were judged. */
@@ -237,7 +227,7 @@ public record CampaignReport(
                     row.unknown(),
                     row.count(Result.ERROR),
                     row.failures(),
-                    row.anomalies()));
+                    StringUtils.abbreviate(row.anomalies(), MAX_ANOMALY_CHARS)));
         }
         return lines.stream().map(String::stripTrailing).collect(Collectors.joining("\n"));
     }

@@ -1,9 +1,9 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.campaign.HuntProvider;
-import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.baseline.BaselineFile;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.cli.option.Converters.NameValue;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.extension.BundledExtensions.Term;

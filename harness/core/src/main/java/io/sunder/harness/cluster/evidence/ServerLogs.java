@@ -55,12 +55,6 @@ public final class ServerLogs {
             this.directory = directory;
             this.nodes = nodes;
         }
-
-        /** Returns an action that rewinds to the current positions, so that later lines are read again. */
-        public Runnable mark() {
-            Map<Node, Long> marked = Map.copyOf(read);
-            return () -> nodes.forEach(node -> read.put(node, marked.getOrDefault(node, 0L)));
-        }
     }
 
     private final Path run;

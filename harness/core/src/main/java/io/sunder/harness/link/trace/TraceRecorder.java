@@ -308,11 +308,6 @@ public final class TraceRecorder implements AutoCloseable {
         return new TreeMap<>(output.map(TraceOutput::lowestAcknowledgedOffsets).orElseGet(Map::of));
     }
 
-    /** Returns whether the recorder has stopped or lost the metadata log. No later trace can then be checked. */
-    public synchronized boolean hasFailed() {
-        return failed || decoder.filter(TrafficDecoder::hasLostMetadata).isPresent();
-    }
-
     private synchronized void end(TraceOutput out, TracedHistory history) {
         if (!output.equals(Optional.of(out))) {
             return;

@@ -233,6 +233,11 @@ public final class RunDirectory {
         deleteTree(faultFree());
     }
 
+    /** Returns the smaller scenario that the triage of a campaign or hunt has found for this run. */
+    public Path shrunk() {
+        return path.resolve("shrunk.yaml");
+    }
+
     /** Dumps the replicas of the partitions with violations, from which their signatures are derived. */
     public void dumpViolated(Verdict verdict) throws IOException {
         NodeData.dumpViolated(path, path, verdict.findings());

@@ -31,12 +31,6 @@ public interface RunListener {
     /** Called before healing, when the workload has ended or a stop was requested. */
     default void ending(Duration elapsed) {}
 
-    /** Called before the last heal. The producers keep sending during the recovery, unless the listener pauses them. */
-    default void healing(Runnable pauseSending) {}
-
-    /** Called before the final read, when the cluster has recovered or recovery has timed out. Must not block. */
-    default void healed() {}
-
     /** Called after the final read, while the history is open. Returns the reasons why it is incomplete, if any. */
     default List<String> conclude() throws InterruptedException {
         return List.of();

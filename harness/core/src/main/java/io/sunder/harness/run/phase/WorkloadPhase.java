@@ -188,12 +188,10 @@ public final class WorkloadPhase {
             length = listener.length(length, time.elapsed());
             end.recordStopDuringWorkload(length);
             end.recoverAroundOutages(parts, new Writability(run.workloadScenario(), observer, created));
-            listener.healing(active.workload()::pauseSending);
             end.heal();
         } finally {
             saveSchedule(active.nemesis(), length);
         }
-        listener.healed();
     }
 
     /** Records why the history is incomplete. */

@@ -76,9 +76,4 @@ public final class ProcessRuntime implements ClusterRuntime {
                     "requires nodes in containers; add --runtime docker, or give a toxiproxy-server executable");
         }
     }
-
-    @Override
-    public boolean reusesClusters() {
-        return true;
-    }
 }

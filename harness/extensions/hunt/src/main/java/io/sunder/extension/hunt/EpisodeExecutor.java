@@ -1,41 +1,133 @@
 package io.sunder.extension.hunt;
 
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunFindings;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.decision.EvidenceGaps;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.RunSettings;
-import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.runner.RunResult;
+import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.histories.history.SunderException;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Verdict;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
-/** Runs the episodes of one job. Tests substitute an implementation that needs no cluster. Not thread-safe. */
-interface EpisodeExecutor extends AutoCloseable {
-    /**
-     * Runs an episode and checks its history.
-     *
-     * @param next called once the faults are healed; returns the following episode, so that it can be prepared
-     * @throws SunderException if the episode cannot be carried out
-     */
-    CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next)
-            throws InterruptedException;
-
-    /** Returns the directory below which the last episode has written its code coverage. */
-    Path coverageDirectory();
-
-    /** Adds dumps of the partitions with violations to the last episode's directory. This may stop the cluster. */
-    void dumpViolated(RunDirectory directory) throws IOException;
+/**
+ * Executes the episodes of a hunt, and their reruns, each on a cluster of its own. Most runs find nothing new, so a
+ * simulation keeps its nodes' files in memory, and only the first runs with each cause get a report. Thread-safe.
+ */
+final class EpisodeExecutor implements RunExecutor {
+    private final OngoingRuns runs;
+    private final Baseline baseline;
+    private final ResultFile journal;
+    private final int reportsPerCause;
+    private final BiConsumer<PlannedRun, RunSummary> observer;
 
     /**
-     * Adds the nodes' files to the last episode's directory, and a verdict and an HTML report if it was checked.
+     * Creates an executor.
      *
-     * @param complete whether to include the expensive evidence: a real cluster is stopped, and a simulation is
-     *     replayed
+     * @param reportsPerCause a run gets a report and keeps its nodes' files unless the journal has this many results
+     *     with each of its causes
+     * @param observer receives each run that was checked, while its directory is complete
      */
-    void saveEvidence(RunDirectory directory, boolean complete) throws IOException;
+    EpisodeExecutor(
+            OngoingRuns runs,
+            Baseline baseline,
+            ResultFile journal,
+            int reportsPerCause,
+            BiConsumer<PlannedRun, RunSummary> observer) {
+        this.runs = runs;
+        this.baseline = baseline;
+        this.journal = journal;
+        this.reportsPerCause = reportsPerCause;
+        this.observer = observer;
+    }
 
-    /** Stops the cluster, if there is one. The next episode starts a new one. */
     @Override
-    void close();
+    public RunSummary execute(PlannedRun planned, Consumer<RunDirectory> created) throws InterruptedException {
+        RunSettings settings = planned.settings();
+        // Triage asks for this only when it needs the complete run.
+        if (settings.simulation().followUp() == FollowUp.REPORT_AND_REPLAY) {
+            return RunExecutor.freshClusters(runs).execute(planned, created);
+        }
+        try {
+            return attempt(planned, created);
+        } catch (RunException e) {
+            if (!settings.runtime().replaysExactly() || runs.isStopped()) {
+                throw e;
+            }
+            // A simulation is deterministic. If the second attempt passes, the machine has ended the first one.
+            return attempt(planned, created);
+        }
+    }
+
+    private RunSummary attempt(PlannedRun planned, Consumer<RunDirectory> created) throws InterruptedException {
+        RunSettings settings = planned.settings();
+        RunDirectory directory = RunDirectory.create(settings.store(), Hunt.NAME, Instant.now());
+        created.accept(directory);
+        Optional<NodesInMemory> nodes = NodesInMemory.create(settings.runtime(), directory);
+        try {
+            CheckedHistory checked = runs.record(settings, directory);
+            if (!checked.verdict().violations().isEmpty()) {
+                // Known bugs are recognized by the replicas' logs.
+                RunException.wrapIo("the replicas cannot be dumped", () -> directory.dumpViolated(checked.verdict()));
+            }
+            RunSummary result = summarize(planned.key(), RunResult.of(directory, checked), baseline);
+            observer.accept(planned, result);
+            List<FindingCause> causes = FindingCause.allOf(result);
+            if (causes.isEmpty() && result.findings().gaps().isEmpty()) {
+                return result.deleteRun();
+            }
+            if (causes.isEmpty() || causes.stream().anyMatch(this::needsReport)) {
+                nodes.ifPresent(NodesInMemory::moveToDisk);
+                runs.conclude(settings, directory, checked);
+            } else {
+                RunDirectory.write(directory.verdict(), checked.verdict().toPrettyJson() + "\n");
+                directory.deleteNodes();
+            }
+            return result;
+        } catch (RuntimeException e) {
+            nodes.ifPresent(NodesInMemory::moveToDisk);
+            throw e;
+        } finally {
+            nodes.ifPresent(NodesInMemory::close);
+        }
+    }
+
+    private boolean needsReport(FindingCause cause) {
+        return journal.latest().stream()
+                        .filter(saved -> FindingCause.allOf(saved).contains(cause))
+                        .count()
+                < reportsPerCause;
+    }
+
+    /** Returns the result of an episode. It is a harness error if Sunder itself failed and nothing new was found. */
+    static RunSummary summarize(RunKey key, RunResult run, Baseline baseline) {
+        Verdict verdict = run.verdict();
+        RunSummary result = RunSummary.of(key, ExpectedVerdict.VALID, run).against(baseline);
+        if (EvidenceGaps.unexplained(verdict.unknown(), run.violations()).stream()
+                .allMatch(reason -> reason.category() == UnknownReason.Category.VACUOUS)) {
+            // An episode that reaches a known bug has tested enough, even if some of its faults had no effect.
+            result = result.withFindings(
+                    new RunFindings(result.findings().groups(), List.of(), Set.of(), verdict.guarantees()));
+        }
+        return result.newFindings().isEmpty() && verdict.hasUnknown(UnknownReason.Category.HARNESS)
+                ? result.withStatus(Status.HARNESS_ERROR)
+                : result;
+    }
 }

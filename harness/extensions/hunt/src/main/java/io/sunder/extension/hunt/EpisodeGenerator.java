@@ -11,7 +11,6 @@ import io.sunder.extension.hunt.template.FaultTemplate;
 import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.campaign.WorkShard;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.Fault;
@@ -38,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -100,10 +98,10 @@ final class EpisodeGenerator implements Episodes {
 
         customFaults = settings.faults().stream().map(CustomFault::new).toList();
         RandomDraws draws = new RandomDraws(Clock.system().random(0, 0));
-        FeatureSet features = firstComplete(() -> sampler.draw(draws));
+        FeatureSet features = drawFeatures(draws);
         requireRunnable(new EpisodePlan(features, List.of()), settings);
         if (!settings.features().required().isEmpty()) {
-            draw(1, draws);
+            draw(draws);
         }
         for (CustomFault fault : customFaults) {
             fault.validate(planned -> requireRunnable(new EpisodePlan(features, List.of(planned)), settings));
@@ -111,37 +109,31 @@ final class EpisodeGenerator implements Episodes {
     }
 
     /**
-     * A simulation follows only its scenario. On processes, the executor ends the episode. A short metadata log may be
-     * deleted before any link has carried its records, and the invariants are then not checked.
+     * A short metadata log may be deleted before any link has carried its records, and the invariants are then not
+     * checked.
      */
     private Limits limits(FeatureSet features) {
         Set<EpisodeProperty> properties = sampler.properties(features);
-        boolean slow = properties.contains(EpisodeProperty.LONG_TIMEOUTS);
-        boolean mayLoseEvidence = properties.contains(EpisodeProperty.SHORT_METADATA_LOG);
-        return settings.runtime().runsInWorker()
-                ? limits(slow ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY, mayLoseEvidence)
-                        .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL)
-                : limits(RECOVERY, mayLoseEvidence);
-    }
-
-    private static Limits limits(Duration recovery, boolean mayLoseEvidence) {
+        Duration simulated =
+                properties.contains(EpisodeProperty.LONG_TIMEOUTS) ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY;
         return new Limits(
-                TIME_LIMIT,
-                Optional.empty(),
-                recovery,
-                10,
-                Duration.ofSeconds(1),
-                Optional.empty(),
-                Map.of(),
-                Limits.UNLIMITED_TRACE,
-                mayLoseEvidence);
+                        TIME_LIMIT,
+                        Optional.empty(),
+                        settings.runtime().runsInWorker() ? simulated : RECOVERY,
+                        10,
+                        Duration.ofSeconds(1),
+                        Optional.empty(),
+                        Map.of(),
+                        Limits.UNLIMITED_TRACE,
+                        properties.contains(EpisodeProperty.SHORT_METADATA_LOG))
+                .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL);
     }
 
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */
     private void requireRunnable(EpisodePlan plan, HuntSettings settings) {
-        Scenario scenario = scenario(plan, DEFAULT_TOPIC, 1);
+        Scenario scenario = scenario(plan, 1);
         if (settings.runtime().runsInWorker() || scenario.needsSimulation()) {
-            Validation.require(settings.episode(scenario, List.of()));
+            Validation.require(settings.episode(scenario));
         }
     }
 
@@ -162,9 +154,10 @@ final class EpisodeGenerator implements Episodes {
                 .findFirst();
     }
 
-    private FaultChain chain(PlannedFault fault, FeatureSet features, String topic) {
+    private FaultChain chain(PlannedFault fault, FeatureSet features) {
         Set<EpisodeProperty> properties = sampler.properties(features);
-        EpisodeDraw draw = new EpisodeDraw(topic, properties, Clock.system().random(fault.seed(), 0));
+        EpisodeDraw draw =
+                new EpisodeDraw(DEFAULT_TOPIC, properties, Clock.system().random(fault.seed(), 0));
         FaultTemplate template = template(fault, features).orElseThrow();
         FaultChain chain = template.chain().apply(draw);
         return properties.contains(EpisodeProperty.EVENT_TRIGGERS) && template.backgroundPercent() == 0
@@ -172,20 +165,8 @@ final class EpisodeGenerator implements Episodes {
                 : chain;
     }
 
-    /** On processes, consecutive episodes have the same cluster features, so that they can share a cluster. */
-    private FeatureSet drawFeatures(long huntSeed, int episode, RandomDraws draws) {
-        if (!settings.runtime().reusesClusters()) {
-            return firstComplete(() -> sampler.draw(draws));
-        }
-        int shards = settings.shard().map(WorkShard::count).orElse(1);
-        int block = (episode - 1) / (ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER * settings.jobs() * shards);
-        RandomDraws ofBlock = new RandomDraws(Clock.system().random(huntSeed, -1 - block));
-        FeatureSet first = firstComplete(() -> sampler.draw(ofBlock));
-        return firstComplete(() -> sampler.drawOnClusterOf(first, draws));
-    }
-
-    private FeatureSet firstComplete(Supplier<Optional<FeatureSet>> candidates) {
-        return Stream.generate(candidates)
+    private FeatureSet drawFeatures(RandomDraws draws) {
+        return Stream.generate(() -> sampler.draw(draws))
                 .limit(MAX_FEATURE_DRAWS)
                 .flatMap(Optional::stream)
                 .filter(this::isComplete)
@@ -205,35 +186,20 @@ final class EpisodeGenerator implements Episodes {
                 && templates.stream().anyMatch(template -> template.huntWeight() > 0);
     }
 
-    /** Draws the plan of the episode with this number. It has all required templates, although some faults conflict. */
+    /** Draws a plan that has all required templates, although some faults conflict. */
     @Override
-    public EpisodePlan draw(int episode, RandomDraws draws) {
-        return draw(settings.seed(), episode, draws);
-    }
-
-    @Override
-    public EpisodePlan plan(long huntSeed, int episode) {
-        return draw(huntSeed, episode, Episodes.draws(huntSeed, episode));
-    }
-
-    private EpisodePlan draw(long huntSeed, int episode, RandomDraws draws) {
-        return Stream.generate(() -> drawCandidate(huntSeed, episode, draws))
+    public EpisodePlan draw(RandomDraws draws) {
+        return Stream.generate(() -> drawCandidate(draws))
                 .limit(MAX_PLAN_DRAWS)
-                .filter(this::hasRequiredTemplates)
+                .filter(plan -> plan.names().containsAll(settings.features().required()))
                 .findFirst()
                 .orElseThrow(
                         () -> new UsageException("no episode can have all fault templates of --with: a loss of data is"
                                 + " never combined with another crash, and only one chain can end an episode"));
     }
 
-    private boolean hasRequiredTemplates(EpisodePlan plan) {
-        Set<String> names = new HashSet<>(plan.features().names());
-        plan.faults().forEach(fault -> names.add(fault.template()));
-        return names.containsAll(settings.features().required());
-    }
-
-    private EpisodePlan drawCandidate(long huntSeed, int episode, RandomDraws draws) {
-        FeatureSet features = drawFeatures(huntSeed, episode, draws);
+    private EpisodePlan drawCandidate(RandomDraws draws) {
+        FeatureSet features = drawFeatures(draws);
         // Some plans take twice as long, so that a fault can hit a node that was restarted. A group or a transaction
         // takes fewer steps per second than replication, at a lower cost.
         boolean coordinated = sampler.properties(features).contains(EpisodeProperty.COORDINATED);
@@ -292,8 +258,8 @@ final class EpisodeGenerator implements Episodes {
      * rejects two chains that end an episode: they would start together, and each needs an otherwise healthy cluster.
      */
     private boolean conflict(PlannedFault a, PlannedFault b, FeatureSet features) {
-        FaultChain first = chain(a, features, DEFAULT_TOPIC);
-        FaultChain second = chain(b, features, DEFAULT_TOPIC);
+        FaultChain first = chain(a, features);
+        FaultChain second = chain(b, features);
         List<Fault> ofSecond = faults(second, features);
         return (first.isLast() && second.isLast())
                 || faults(first, features).stream()
@@ -332,12 +298,11 @@ final class EpisodeGenerator implements Episodes {
      * @throws ScenarioException if the target supports none of the faults
      */
     @Override
-    public Scenario scenario(EpisodePlan plan, String topic, long seed) {
-        List<FaultSpec> faults = schedule(plan, topic);
-        // Episodes on real nodes may share their cluster.
-        boolean electsPeriodically = !settings.runtime().hasRealNodes()
-                && faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
-        EpisodeBuilder episode = sampler.apply(plan.features(), topic);
+    public Scenario scenario(EpisodePlan plan, long seed) {
+        List<FaultSpec> faults = schedule(plan);
+        boolean electsPeriodically =
+                faults.stream().anyMatch(spec -> spec.effects().has(PossibleEffects.Trait.EMPTY_LOG_DIR));
+        EpisodeBuilder episode = sampler.apply(plan.features(), DEFAULT_TOPIC);
         Scenario scenario = new Scenario(
                 Hunt.NAME,
                 "An episode with the features "
@@ -360,14 +325,14 @@ final class EpisodeGenerator implements Episodes {
         return Adaptation.of(scenario, change -> {});
     }
 
-    private List<FaultSpec> schedule(EpisodePlan plan, String topic) {
+    private List<FaultSpec> schedule(EpisodePlan plan) {
         List<FaultSpec> specs = new ArrayList<>();
         for (int i = 0; i < plan.faults().size(); i++) {
             PlannedFault planned = plan.faults().get(i);
             Duration delay = Duration.ofMillis(planned.startMs());
             Anchor.On start = new Anchor.On(new Condition.Acked(12), Duration.ZERO, delay, TIME_LIMIT);
             var slot = new FaultChain.Slot("f" + (i + 1), start, Duration.ofMillis(planned.durationMs()));
-            specs.addAll(chain(planned, plan.features(), topic).schedule(slot));
+            specs.addAll(chain(planned, plan.features()).schedule(slot));
         }
         return specs;
     }

@@ -3,10 +3,12 @@ package io.sunder.extension.hunt;
 import io.sunder.extension.hunt.feature.FeatureSet;
 import io.sunder.extension.hunt.template.FaultTemplate;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * The features and the faults of one episode, independent of any topic. An {@link EpisodeGenerator} creates plans and
+ * The features and the faults of one episode. An {@link EpisodeGenerator} creates plans and
  * turns them into scenarios.
  *
  * @param faults ordered by start time
@@ -34,5 +36,12 @@ record EpisodePlan(FeatureSet features, List<PlannedFault> faults) {
         faults = faults.stream()
                 .sorted(Comparator.comparingInt(PlannedFault::startMs))
                 .toList();
+    }
+
+    /** Returns the names of its features and fault templates. */
+    Set<String> names() {
+        Set<String> names = new HashSet<>(features.names());
+        faults.forEach(fault -> names.add(fault.template()));
+        return names;
     }
 }

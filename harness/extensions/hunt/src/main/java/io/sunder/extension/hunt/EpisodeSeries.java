@@ -9,7 +9,6 @@ import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.workloads.time.Clock;
@@ -24,17 +23,17 @@ import java.util.Optional;
  * The episodes of a hunt, one at a time, for comparing runtimes. The plans depend only on the seed, so they have
  * none of the faults that need a simulation. Findings are neither saved nor shrunk. Not thread-safe.
  */
-public final class EpisodeSeries implements AutoCloseable {
+public final class EpisodeSeries {
     private static final int MAX_DRAWS = 50;
 
     private final HuntSettings settings;
     private final EpisodeGenerator plans;
     private final EpisodeGenerator scenarios;
-    private final EpisodeExecutor executor;
+    private final OngoingRuns runs;
     private int episodes;
 
     /**
-     * Creates a series. The first episode starts its cluster or its worker.
+     * Creates a series. The first simulated episode starts its worker.
      *
      * @param directory receives temporary files
      */
@@ -42,7 +41,7 @@ public final class EpisodeSeries implements AutoCloseable {
         this.settings = settings(target, seed, runtime, directory);
         this.plans = new EpisodeGenerator(settings(target, seed, Runtimes.named("process"), directory));
         this.scenarios = new EpisodeGenerator(settings);
-        this.executor = runtime.reusesClusters() ? new ReusedClusterExecutor(runs) : new FreshClusterExecutor(runs);
+        this.runs = runs;
     }
 
     private static HuntSettings settings(String target, long seed, ClusterRuntime runtime, Path directory) {
@@ -62,25 +61,18 @@ public final class EpisodeSeries implements AutoCloseable {
     }
 
     /**
-     * Runs and checks the next episode. As in a hunt, a cluster that may be broken is replaced.
+     * Runs and checks the next episode.
      *
      * @throws SunderException if the episode cannot be carried out; the series can continue
      */
     public Verdict next() throws InterruptedException {
         int episode = ++episodes;
         RunDirectory directory = RunDirectory.create(settings.directory().resolve("runs"), Hunt.NAME, Instant.now());
-        boolean suspect = true;
+        Optional<NodesInMemory> nodes = NodesInMemory.create(settings.runtime(), directory);
         try {
-            CheckedHistory checked = executor.execute(
-                    settings.episode(scenario(episode), List.of()),
-                    directory,
-                    () -> Optional.of(scenario(episode + 1)));
-            suspect = Diagnosis.mayHaveBrokenCluster(checked.verdict());
-            return checked.verdict();
+            return runs.record(settings.episode(scenario(episode)), directory).verdict();
         } finally {
-            if (suspect) {
-                executor.close();
-            }
+            nodes.ifPresent(NodesInMemory::close);
             directory.delete();
         }
     }
@@ -90,19 +82,12 @@ public final class EpisodeSeries implements AutoCloseable {
         RandomDraws draws = new RandomDraws(Clock.system().random(settings.seed(), episode));
         for (int draw = 1; ; draw++) {
             try {
-                return scenarios.scenario(
-                        plans.draw(episode, draws), EpisodeGenerator.DEFAULT_TOPIC + episode, episode);
+                return scenarios.scenario(plans.draw(draws), episode);
             } catch (ScenarioException unsupported) {
                 if (draw == MAX_DRAWS) {
                     throw unsupported;
                 }
             }
         }
-    }
-
-    /** Stops the cluster. An idle worker stays. */
-    @Override
-    public void close() {
-        executor.close();
     }
 }

@@ -15,28 +15,18 @@ sealed interface Episodes permits EpisodeGenerator, ScenarioEpisodes {
                 .orElseGet(() -> new EpisodeGenerator(settings));
     }
 
-    /** Draws the plan of the episode with this number. */
-    EpisodePlan draw(int episode, RandomDraws draws);
+    /** Draws the plan of an episode. */
+    EpisodePlan draw(RandomDraws draws);
 
     /** Returns the plan of an episode of the hunt with a seed. It depends on the episode's number, so shards differ. */
     default EpisodePlan plan(long huntSeed, int episode) {
-        return draw(episode, draws(huntSeed, episode));
-    }
-
-    static RandomDraws draws(long huntSeed, int episode) {
-        return new RandomDraws(Clock.system().random(huntSeed, episode));
+        return draw(new RandomDraws(Clock.system().random(huntSeed, episode)));
     }
 
     /**
      * Builds the scenario of a plan.
      *
-     * @param topic a name that is new on the cluster, for an episode that has no topics of its own
      * @throws ScenarioException if the target supports none of the faults
      */
-    Scenario scenario(EpisodePlan plan, String topic, long seed);
-
-    /** Returns an episode's scenario, whose faults the shrinker has reduced, in the form in which it is run. */
-    default Scenario reduced(Scenario candidate) {
-        return candidate;
-    }
+    Scenario scenario(EpisodePlan plan, long seed);
 }

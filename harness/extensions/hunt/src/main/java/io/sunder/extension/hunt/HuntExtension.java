@@ -5,8 +5,8 @@ import io.sunder.extension.hunt.template.ThreadTemplates;
 import io.sunder.harness.broker.InternalNames;
 import io.sunder.harness.campaign.HuntProvider;
 import io.sunder.harness.campaign.Merge;
-import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.io.console.Console;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class HuntExtension implements HuntProvider, InternalNames.Provider
     @Override
     public CampaignReport merge(Merge merge, List<Path> shards, Path directory, Console console) throws IOException {
         try {
-            return HuntShards.merge(merge, shards, directory, console);
+            return HuntReport.ofShards(merge, shards, directory, console);
         } catch (IllegalArgumentException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }

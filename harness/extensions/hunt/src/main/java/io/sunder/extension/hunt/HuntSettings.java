@@ -30,15 +30,14 @@ import java.util.TreeSet;
  *     has its own
  * @param faults additional faults to draw, as {@code --fault} accepts them
  * @param features the features and fault templates that every episode has, or none
- * @param budget no episode or run of a comparison starts after this time
+ * @param budget no episode or run of triage starts after this time
  * @param jobs the number of concurrent clusters or simulations
  * @param baseline the known findings, which are listed but do not fail the hunt
  * @param firstOnly whether to end at the first violation, without shrinking it
  * @param directory receives the results and the summaries
  * @param shard this machine's share of the episodes, if the hunt runs on several machines
- * @param choice the runtime. Local processes are reused for many episodes; otherwise each has its own cluster
- * @param base the scenario whose cluster, topics and workload every episode keeps, each on a new cluster; without one,
- *     they are random
+ * @param choice the runtime, on which each episode has its own cluster
+ * @param base the scenario whose cluster, topics and workload every episode keeps; without one, they are random
  * @param reference the build with which new findings are compared
  */
 public record HuntSettings(
@@ -122,14 +121,15 @@ public record HuntSettings(
     }
 
     /** Returns how an episode is run. */
-    RunSettings episode(Scenario scenario, List<String> jvmOptions) {
-        return choice.settings(scenario, "", directory.resolve(Hunt.CLUSTERS), READY_TIMEOUT)
-                .withJvmOptions(jvmOptions);
+    RunSettings episode(Scenario scenario) {
+        return choice.settings(scenario, "", new RunStore(directory).root(), READY_TIMEOUT);
     }
 
-    /** Returns how a scenario is run for the comparison with the reference. Such a run may be kept as an episode's. */
-    RunSettings comparison(Scenario scenario) {
-        return choice.settings(scenario, "", new RunStore(directory).root(), READY_TIMEOUT);
+    /** Returns whether the episodes record which code of the server they reach. */
+    boolean measuresCoverage() {
+        return base.isEmpty()
+                && !runtime().mayUseImages()
+                && Target.parse(target).jvm().isPresent();
     }
 
     /** Returns what must not change when the hunt resumes. */
@@ -145,7 +145,7 @@ public record HuntSettings(
                 .withProperties(properties)
                 .withFaults(List.of())
                 .withoutNemesis();
-        JobIdentity identity = JobIdentity.of(episode(kept, List.of()));
+        JobIdentity identity = JobIdentity.of(episode(kept));
         if (base.isEmpty()) {
             identity = identity.withOnlyProperties();
         }

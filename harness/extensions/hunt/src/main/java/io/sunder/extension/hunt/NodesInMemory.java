@@ -2,9 +2,12 @@ package io.sunder.extension.hunt;
 
 import static java.util.function.Predicate.not;
 
+import io.sunder.harness.broker.Capability;
 import io.sunder.harness.cluster.evidence.NodeData;
+import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.ScratchDirectory;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.runtime.ClusterRuntime;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -53,10 +56,12 @@ public final class NodesInMemory implements AutoCloseable {
     /**
      * Links the nodes' directory of a run that has not started to a new directory in {@code /dev/shm}.
      *
-     * @return empty if that is missing, small or not writable; the run is then unchanged
+     * @return empty if the run is not simulated, or if that directory is missing, small or not writable
      */
-    public static Optional<NodesInMemory> create(RunDirectory run) {
-        return create(run.nodes(), TMPFS, MIN_FREE_BYTES);
+    public static Optional<NodesInMemory> create(ClusterRuntime runtime, RunDirectory run) {
+        return runtime.has(Capability.SIMULATED_MACHINES)
+                ? create(run.nodes(), TMPFS, MIN_FREE_BYTES)
+                : Optional.empty();
     }
 
     static Optional<NodesInMemory> create(Path nodes, Path tmpfs, long minFreeBytes) {
@@ -84,9 +89,13 @@ public final class NodesInMemory implements AutoCloseable {
     /**
      * Replaces the link with a copy of the files, except for Kafka's indexes. Does nothing if the run has been deleted.
      *
-     * @throws IOException if the run directory cannot be written
+     * @throws RunException if the run directory cannot be written
      */
-    public void moveToDisk() throws IOException {
+    public void moveToDisk() {
+        RunException.wrapIo("the nodes' files cannot be saved", this::replaceLink);
+    }
+
+    private void replaceLink() throws IOException {
         if (Files.isSymbolicLink(link)) {
             Files.delete(link);
             try (Stream<Path> paths = Files.walk(files)) {

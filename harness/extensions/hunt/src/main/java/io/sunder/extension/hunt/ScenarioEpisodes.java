@@ -70,7 +70,7 @@ final class ScenarioEpisodes implements Episodes {
     ScenarioEpisodes(Scenario scenario, HuntSettings settings) {
         base = scenario.withTarget(settings.target()).withFaults(List.of()).withoutNemesis();
 
-        Validation.require(settings.episode(base, List.of()));
+        Validation.require(settings.episode(base));
         required = settings.features().required();
         List<String> replicated = base.topics().stream()
                 .filter(topic -> topic.replicationFactor() > 1)
@@ -93,8 +93,7 @@ final class ScenarioEpisodes implements Episodes {
                         template -> settings.features().excluded().contains(template.name())));
         requireTemplates();
         for (CustomFault fault : custom) {
-            fault.validate(planned ->
-                    Validation.require(settings.episode(scenario(plan(List.of(planned)), "", 1), List.of())));
+            fault.validate(planned -> Validation.require(settings.episode(scenario(plan(List.of(planned)), 1))));
         }
     }
 
@@ -144,7 +143,7 @@ final class ScenarioEpisodes implements Episodes {
     }
 
     @Override
-    public EpisodePlan draw(int episode, RandomDraws draws) {
+    public EpisodePlan draw(RandomDraws draws) {
         List<PlannedFault> faults = new ArrayList<>();
         for (int attempt = 0; faults.isEmpty(); attempt++) {
             if (attempt == MAX_DRAWS) {
@@ -207,7 +206,7 @@ final class ScenarioEpisodes implements Episodes {
         for (int attempt = 0; attempt < MAX_DRAWS; attempt++) {
             PlannedFault fault = new PlannedFault(
                     0, durationMs, template.name(), draws.generator().nextLong());
-            if (ScenarioCapabilities.supportFaults(scenario(plan(List.of(fault)), "", 1))) {
+            if (ScenarioCapabilities.supportFaults(scenario(plan(List.of(fault)), 1))) {
                 return Optional.of(fault);
             }
         }
@@ -222,7 +221,7 @@ final class ScenarioEpisodes implements Episodes {
     }
 
     @Override
-    public Scenario scenario(EpisodePlan plan, String topic, long seed) {
+    public Scenario scenario(EpisodePlan plan, long seed) {
         Sequence cluster = new Sequence("f");
         Sequence instances = new Sequence("i");
         Sequence threads = new Sequence("t");
@@ -251,12 +250,6 @@ final class ScenarioEpisodes implements Episodes {
                 Optional.empty(),
                 ExpectedVerdict.VALID);
         return episode.withTimeLimit(limit);
-    }
-
-    /** Without faults, a run lasts until its time limit, and that of an episode is only an upper bound. */
-    @Override
-    public Scenario reduced(Scenario candidate) {
-        return candidate.faults().isEmpty() ? candidate.withLimits(base.limits()) : candidate;
     }
 
     /** Faults of which each waits for the heal of the previous one. */

@@ -89,9 +89,8 @@ public final class Coverage {
 
     /**
      * Consumes the files that an episode has written to a directory or its direct subdirectories, and saves the result.
-     * Returns whether they cover new code.
      */
-    public synchronized boolean collect(Path directory, Scenario episode) {
+    public synchronized void collect(Path directory, Scenario episode) {
         ExecutionDataStore own = new ExecutionDataStore();
         try (DirectoryStream<Path> nodes = Files.newDirectoryStream(directory, Files::isDirectory)) {
             consume(directory, own);
@@ -105,11 +104,9 @@ public final class Coverage {
         changes.ifPresent(lines -> lines.write(hunt));
         long before = probes();
         own.accept(all);
-        boolean grown = probes() > before;
-        if (grown) {
+        if (probes() > before) {
             save(all, hunt);
         }
-        return grown;
     }
 
     private static void consume(Path directory, ExecutionDataStore into) throws IOException {

@@ -45,14 +45,8 @@ public final class FeatureSampler {
      * @return empty if the target refuses the drawn cluster, or no workload can be combined with it
      */
     public Optional<FeatureSet> draw(RandomDraws draws) {
-        List<EnabledFeature> cluster = new ArrayList<>();
-        drawScope(Scope.CLUSTER, cluster, draws);
-        return drawOnClusterOf(new FeatureSet(cluster), draws);
-    }
-
-    /** Like {@link #draw}, but keeps the cluster of another episode. */
-    public Optional<FeatureSet> drawOnClusterOf(FeatureSet other, RandomDraws draws) {
-        List<EnabledFeature> enabled = new ArrayList<>(clusterOf(other).features());
+        List<EnabledFeature> enabled = new ArrayList<>();
+        drawScope(Scope.CLUSTER, enabled, draws);
         Set<EpisodeProperty> properties = properties(new FeatureSet(enabled));
         List<Feature> workloads = inScope(Scope.WORKLOAD)
                 .filter(workload -> workload.appliesTo(properties))
@@ -87,15 +81,6 @@ public final class FeatureSampler {
 
     private Optional<Feature> find(EnabledFeature enabled) {
         return Optional.ofNullable(byName.get(enabled.name()));
-    }
-
-    /** Returns the features that shape the cluster. */
-    private FeatureSet clusterOf(FeatureSet episode) {
-        return new FeatureSet(episode.features().stream()
-                .filter(enabled -> find(enabled)
-                        .filter(feature -> feature.scope() == Scope.CLUSTER)
-                        .isPresent())
-                .toList());
     }
 
     /** Returns the properties of an episode with these features. */

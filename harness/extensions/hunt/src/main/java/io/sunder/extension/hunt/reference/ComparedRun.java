@@ -2,6 +2,7 @@ package io.sunder.extension.hunt.reference;
 
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * One run of a comparison, on either build.
@@ -15,10 +16,10 @@ record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> find
         findings = List.copyOf(findings);
     }
 
-    /** Returns how many violations of an anomaly have a cause. */
-    long size(ComparedCause cause, AnomalyKind anomaly) {
+    /** Returns how many violations of an anomaly have one of some manifestations. */
+    long size(Predicate<Manifestation> counted, AnomalyKind anomaly) {
         return findings.stream()
-                .filter(finding -> finding.cause().equals(cause))
+                .filter(finding -> counted.test(finding.manifestation()))
                 .mapToLong(finding -> finding.sizes().getOrDefault(anomaly, 0L))
                 .sum();
     }

@@ -1,6 +1,7 @@
 package io.sunder.extension.hunt.reference;
 
-import io.sunder.harness.campaign.Origin;
+import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.TestedBuild;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.workloads.time.Clock;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** A scenario in which something was found, and its runs on both builds. Not thread-safe. */
@@ -30,12 +32,18 @@ final class ComparedScenario {
     private static final long FIRST_SEED = 1_000_000_000L;
 
     final String fingerprint;
-    final Origin origin;
+
+    /** See {@link Origin#work}. */
+    final String work;
+
+    /**
+     * Identifies the build under test in the cache, as an empty text if the build can change unnoticed. It is absent if
+     * the reference's runs can change too, so that nothing may be cached.
+     */
+    final Optional<String> build;
+
     final List<ComparedRun> ofBuild = new ArrayList<>();
     final List<ComparedRun> ofReference = new ArrayList<>();
-
-    /** Whether a job is running it. */
-    boolean running;
 
     private final RunSettings found;
     private final RunSettings fixed;
@@ -49,13 +57,22 @@ final class ComparedScenario {
     private int errors;
 
     /** Creates a scenario without runs, from the settings of a run that found something. */
-    ComparedScenario(Reference reference, Origin origin, RunSettings found) {
-        this.origin = origin;
+    ComparedScenario(Reference reference, String work, RunSettings found) {
+        this.work = work;
+        this.build = reference.isIdentified(found) ? Optional.of(identity(found)) : Optional.empty();
         this.found = found;
         // Random faults are drawn from the seed, and must not change with it.
         this.fixed = found.withRandomFaults(Clock.system());
         this.fingerprint = reference.fingerprint(fixed);
         this.obstacle = reference.obstacle(found);
+    }
+
+    private static String identity(RunSettings settings) {
+        TestedBuild build = TestedBuild.of(settings.scenario());
+        return build.unidentified().isEmpty() && !settings.runtime().mayUseImages()
+                ? settings.scenario().target() + " " + build.checksum() + " "
+                        + settings.scenario().cluster().properties().hashCode()
+                : "";
     }
 
     /** Returns the settings of a run on the build under test. */
@@ -146,14 +163,14 @@ final class ComparedScenario {
         return ofReference.size() >= MAX_RUNS && buildRunsNow >= MAX_RUNS_PER_JOB / 2;
     }
 
-    RateComparison rates(ComparedCause cause, AnomalyKind anomaly) {
-        return new RateComparison(sizes(ofBuild, cause, anomaly), sizes(ofReference, cause, anomaly));
+    RateComparison rates(Predicate<Manifestation> counted, AnomalyKind anomaly) {
+        return new RateComparison(sizes(ofBuild, counted, anomaly), sizes(ofReference, counted, anomaly));
     }
 
-    private static List<Long> sizes(List<ComparedRun> samples, ComparedCause cause, AnomalyKind anomaly) {
+    private static List<Long> sizes(List<ComparedRun> samples, Predicate<Manifestation> counted, AnomalyKind anomaly) {
         return samples.stream()
                 .filter(ComparedRun::conclusive)
-                .map(sample -> sample.size(cause, anomaly))
+                .map(sample -> sample.size(counted, anomaly))
                 .toList();
     }
 }

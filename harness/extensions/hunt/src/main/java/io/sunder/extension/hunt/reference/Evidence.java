@@ -1,6 +1,7 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Comparator;
@@ -21,17 +22,12 @@ final class Evidence {
     /** A recognized bug in this many scenarios of one job may have become more frequent. */
     private static final int MANY_SCENARIOS = 4;
 
-    /** How soon a question needs its next run, the soonest first. */
-    enum Urgency {
-        /** A regression is likely. No share of the budget limits these runs. */
-        LIKELY,
-        /** The first runs, which show an obvious regression. */
-        FIRST,
-        PENDING,
-        /** It is a recognized bug, whose rate is still being compared. */
-        PRESUMED
-    }
+    /** The weight, in runs, of the guess at a finding's rate with which {@link #promise} starts. */
+    private static final int PRIOR_RUNS = 2;
 
+    private static final double MAX_PRIOR_RATE = 0.8;
+
+    /** The rates of an anomaly: in the finding's own topic and scenario, and in any topic and all scenarios. */
     private record Rates(AnomalyKind anomaly, RateComparison own, RateComparison pooled) {
         boolean either(Predicate<RateComparison> test) {
             return test.test(own) || test.test(pooled);
@@ -48,13 +44,13 @@ final class Evidence {
     Evidence(Question question, List<ComparedScenario> scenarios) {
         this.question = question;
         this.scenarios = scenarios;
-        ComparedCause cause = question.cause();
+        Manifestation own = question.finding.manifestation();
         this.rates = question.finding.sizes().keySet().stream()
                 .map(anomaly -> new Rates(
                         anomaly,
-                        question.scenario.rates(cause, anomaly),
+                        question.scenario.rates(own::equals, anomaly),
                         RateComparison.pooled(scenarios.stream()
-                                .map(each -> each.rates(cause, anomaly))
+                                .map(each -> each.rates(own::isLike, anomaly))
                                 .toList())))
                 .toList();
     }
@@ -77,9 +73,7 @@ final class Evidence {
 
     /** Returns the answer that the runs give if the cached ones are trusted. */
     private ReferenceAnswer answerOfAllRuns() {
-        if (question.answer == ReferenceAnswer.REGRESSION) {
-            return ReferenceAnswer.REGRESSION;
-        } else if (question.isIdenticalOnReference()) {
+        if (question.isIdenticalOnReference()) {
             return ReferenceAnswer.PRE_EXISTING;
         } else if (any(RateComparison::isRegression)) {
             return ReferenceAnswer.REGRESSION;
@@ -93,8 +87,7 @@ final class Evidence {
 
     /** Returns the reference's runs that have the finding. */
     private Stream<ComparedRun> hits() {
-        return question.scenario.ofReference.stream()
-                .filter(run -> run.size(question.cause(), rates.get(0).anomaly) > 0);
+        return question.scenario.ofReference.stream().filter(run -> question.sizeIn(run, rates.get(0).anomaly) > 0);
     }
 
     /**
@@ -102,7 +95,7 @@ final class Evidence {
      */
     Optional<Long> seedToRepeat() {
         return answer() == ReferenceAnswer.PENDING && answerOfAllRuns() == ReferenceAnswer.PRE_EXISTING
-                ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != question.seed))
+                ? hits().map(ComparedRun::seed).min(Comparator.comparing(seed -> seed != question.origin.seed()))
                 : Optional.empty();
     }
 
@@ -140,8 +133,27 @@ final class Evidence {
                                         .sum()
                                 < MIN_OWN_RUNS
                 : (!question.carried && question.scenario.runsNow() < FIRST_RUNS) || !question.isOwnSeedTried();
-        return Optional.of(
-                first || onlyOnBuild ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.PENDING);
+        if (onlyOnBuild) {
+            return Optional.of(Urgency.AHEAD);
+        }
+        return Optional.of(first ? Urgency.FIRST : question.presumedOld ? Urgency.PRESUMED : Urgency.PENDING);
+    }
+
+    /**
+     * Estimates how much a run says for a regression, relative to its cost. That is the lead of the build's rate over
+     * the reference's, divided by the steps of a simulation. A cause that many scenarios have shown is likely to show
+     * again.
+     */
+    double promise() {
+        double prior = Math.min(MAX_PRIOR_RATE, scenarios.size() / (scenarios.size() + 1.0));
+        double lead = rates.stream()
+                .mapToDouble(each -> (each.own.build().hits() + PRIOR_RUNS * prior)
+                                / (each.own.build().runs() + PRIOR_RUNS)
+                        - each.pooled.reference().hits()
+                                / (each.pooled.reference().runs() + 1.0))
+                .max()
+                .orElseThrow();
+        return lead / Math.max(1, question.steps);
     }
 
     /** Returns whether the next job should continue the question. Each is continued at least once. */
@@ -173,7 +185,7 @@ final class Evidence {
     }
 
     FindingAttribution attribution(String referenceName) {
-        return new FindingAttribution(answer(), question.cause().toString(), describe(referenceName));
+        return new FindingAttribution(answer(), question.cause.name(), describe(referenceName));
     }
 
     private String describe(String referenceName) {
@@ -200,8 +212,7 @@ final class Evidence {
                 .flatMap(test -> rates.stream().filter(each -> each.either(test)))
                 .findFirst()
                 .orElse(rates.get(0));
-        String own = shown.own.describe(shown.anomaly, referenceName);
         boolean othersAdd = shown.pooled.onBuild().size() > shown.own.onBuild().size() && !shown.own.isRegression();
-        return othersAdd ? own + "; in all its scenarios " + shown.pooled.describe(shown.anomaly, referenceName) : own;
+        return (othersAdd ? shown.pooled : shown.own).describe(shown.anomaly, referenceName);
     }
 }

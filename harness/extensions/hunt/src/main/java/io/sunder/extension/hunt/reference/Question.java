@@ -1,18 +1,22 @@
 package io.sunder.extension.hunt.reference;
 
+import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.histories.verdict.AnomalyKind;
 
 /** Whether the build under test has introduced one finding of one result. Not thread-safe. */
 final class Question {
 
     final RunKey key;
     final ComparedScenario scenario;
+    final FindingCause cause;
     final Finding finding;
 
-    /** The seed and the number of steps of the run that found it. */
-    final long seed;
+    /** The origin and the number of steps of the run that found it. */
+    final Origin origin;
 
     final long steps;
 
@@ -30,36 +34,38 @@ final class Question {
     Question(
             RunSummary result,
             ComparedScenario scenario,
-            long seed,
+            FindingCause cause,
             Finding finding,
             boolean presumedOld,
             boolean carried) {
         this.key = result.key();
         this.scenario = scenario;
         this.finding = finding;
-        this.seed = seed;
-        this.steps = result.findings().compared().steps();
+        this.cause = cause;
+        this.origin = result.origin().orElseThrow();
+        this.steps = result.findings().triaged().steps();
         this.presumedOld = presumedOld;
         this.carried = carried;
         this.hasRun = result.directory().isPresent();
         this.answer = presumedOld ? ReferenceAnswer.PRESUMED : ReferenceAnswer.PENDING;
     }
 
-    ComparedCause cause() {
-        return finding.cause();
+    /** Returns how many violations of an anomaly a run has where this finding is. */
+    long sizeIn(ComparedRun run, AnomalyKind anomaly) {
+        return run.size(finding.manifestation()::equals, anomaly);
     }
 
     boolean isOwnSeedTried() {
-        return scenario.onReference(seed).isPresent();
+        return scenario.onReference(origin.seed()).isPresent();
     }
 
     /** Returns whether the reference took as many steps with the finding's own seed, and had the same violations. */
     boolean isIdenticalOnReference() {
-        return scenario.onReference(seed)
+        return scenario.onReference(origin.seed())
                 .filter(sample -> steps > 0
                         && sample.steps() == steps
                         && finding.sizes().entrySet().stream()
-                                .allMatch(size -> sample.size(cause(), size.getKey()) == size.getValue()))
+                                .allMatch(size -> sizeIn(sample, size.getKey()) == size.getValue()))
                 .isPresent();
     }
 }

@@ -1,9 +1,12 @@
 package io.sunder.extension.hunt.reference;
 
-import io.sunder.extension.hunt.reference.Evidence.Urgency;
+import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,16 +22,30 @@ import java.util.stream.Stream;
 final class Questions {
 
     /** The next run: for which question, on which build, and with which seed. */
-    record Run(Question question, boolean onReference, long seed) {}
+    record Run(Question question, Urgency urgency, boolean onReference, long seed) {}
 
     private final List<Question> all = new ArrayList<>();
-    private final Map<ComparedCause, Set<ComparedScenario>> scenariosByCause = new HashMap<>();
+    private final Map<FindingCause, Set<ComparedScenario>> scenariosByCause = new HashMap<>();
 
-    void add(Question question) {
+    /** The evidence by which each cause has become a regression. */
+    private final Map<FindingCause, FindingAttribution> regressions = new HashMap<>();
+
+    private final String referenceName;
+
+    Questions(String referenceName) {
+        this.referenceName = referenceName;
+    }
+
+    /** Adds a question, with the answer that the journal has for it. Only that of a regression is final. */
+    void add(Question question, FindingAttribution saved) {
         all.add(question);
         scenariosByCause
-                .computeIfAbsent(question.cause(), unused -> new LinkedHashSet<>())
+                .computeIfAbsent(question.cause, unused -> new LinkedHashSet<>())
                 .add(question.scenario);
+        if (saved.kind() == ReferenceAnswer.REGRESSION) {
+            question.answer = ReferenceAnswer.REGRESSION;
+            regressions.putIfAbsent(question.cause, saved);
+        }
     }
 
     Stream<Question> stream() {
@@ -37,55 +53,77 @@ final class Questions {
     }
 
     Evidence evidence(Question question) {
-        return new Evidence(question, List.copyOf(Objects.requireNonNull(scenariosByCause.get(question.cause()))));
+        return new Evidence(question, List.copyOf(Objects.requireNonNull(scenariosByCause.get(question.cause))));
     }
 
-    /** Updates the answers, and returns the results for which one has changed. */
+    /** Returns the answer to a question, with the evidence for it. */
+    FindingAttribution attribution(Question question) {
+        return question.answer == ReferenceAnswer.REGRESSION
+                ? Objects.requireNonNull(regressions.get(question.cause))
+                : evidence(question).attribution(referenceName);
+    }
+
+    /**
+     * Updates the answers, and returns the results for which one has changed. Once a cause is a regression, so are all
+     * its pending findings.
+     */
     Set<RunKey> answer() {
-        Set<RunKey> changed = new LinkedHashSet<>();
+        Map<Question, ReferenceAnswer> answers = new LinkedHashMap<>();
         for (Question question : all) {
-            ReferenceAnswer answer = evidence(question).answer();
+            if (question.answer != ReferenceAnswer.REGRESSION) {
+                Evidence evidence = evidence(question);
+                answers.put(question, evidence.answer());
+                if (evidence.answer() == ReferenceAnswer.REGRESSION) {
+                    regressions.putIfAbsent(question.cause, evidence.attribution(referenceName));
+                }
+            }
+        }
+        Set<RunKey> changed = new LinkedHashSet<>();
+        answers.forEach((question, own) -> {
+            boolean named = own == ReferenceAnswer.PENDING && regressions.containsKey(question.cause);
+            ReferenceAnswer answer = named ? ReferenceAnswer.REGRESSION : own;
             if (answer != question.answer) {
                 question.answer = answer;
                 changed.add(question.key);
             }
-        }
+        });
         return changed;
     }
 
     /**
-     * Returns the most urgent run that is affordable, and of equally urgent ones that of the scenario with the fewest.
+     * Returns the most urgent run, and of equally urgent ones the most promising. A cause that keeps showing only on the
+     * build under test rises in both respects, so it is finished before the next one starts.
      */
-    Optional<Run> next(Predicate<Urgency> affordable) {
+    Optional<Run> next() {
         // One regression fails a result, so its other findings need no answer.
         Set<RunKey> failed = all.stream()
                 .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
                 .map(question -> question.key)
                 .collect(Collectors.toSet());
-        Map<Question, Urgency> open = new LinkedHashMap<>();
-        all.stream()
-                .filter(question -> !question.scenario.running && !failed.contains(question.key))
-                .forEach(question -> evidence(question)
-                        .urgency()
-                        .filter(affordable)
-                        .ifPresent(urgency -> open.put(question, urgency)));
-        return open.entrySet().stream()
-                .min(Map.Entry.<Question, Urgency>comparingByValue()
-                        .thenComparing(entry -> entry.getKey().scenario.runsNow())
-                        .thenComparing(entry -> entry.getKey().isOwnSeedTried()))
-                .map(entry -> run(entry.getKey()));
+        return all.stream()
+                .filter(question -> !failed.contains(question.key))
+                .flatMap(question -> evidence(question).urgency().map(urgency -> run(question, urgency)).stream())
+                .min(Comparator.comparing(Run::urgency).thenComparingDouble(this::rank));
     }
 
-    private Run run(Question question) {
+    /** Findings without a sign of a regression take turns. */
+    private double rank(Run run) {
+        return run.urgency.compareTo(Urgency.FIRST) <= 0
+                ? -evidence(run.question).promise()
+                : run.question.scenario.runsNow();
+    }
+
+    private Run run(Question question, Urgency urgency) {
         ComparedScenario scenario = question.scenario;
-        Optional<Long> repeated = evidence(question).seedToRepeat();
+        Evidence evidence = evidence(question);
+        Optional<Long> repeated = evidence.seedToRepeat();
         if (repeated.isPresent()) {
-            return new Run(question, true, repeated.get());
+            return new Run(question, urgency, true, repeated.get());
         }
-        if (!evidence(question).needsReference()) {
-            return new Run(question, false, scenario.nextSeed(scenario.ofBuild));
+        if (!evidence.needsReference()) {
+            return new Run(question, urgency, false, scenario.nextSeed(scenario.ofBuild));
         }
-        return new Run(
-                question, true, question.isOwnSeedTried() ? scenario.nextSeed(scenario.ofReference) : question.seed);
+        long seed = question.isOwnSeedTried() ? scenario.nextSeed(scenario.ofReference) : question.origin.seed();
+        return new Run(question, urgency, true, seed);
     }
 }

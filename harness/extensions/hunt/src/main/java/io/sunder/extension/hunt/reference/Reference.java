@@ -1,21 +1,22 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.broker.Target;
-import io.sunder.harness.campaign.ComparedJob;
-import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.JobIdentity;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.campaign.runs.TestedBuild;
-import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
+import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.Provenance.Software;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A build with which the findings of another are compared; see {@link ReferenceComparison}. Immutable. */
+/** A build with which the findings of another are compared. Immutable. */
 public final class Reference implements ReferenceBuild {
 
     private final Target target;
@@ -82,16 +83,19 @@ public final class Reference implements ReferenceBuild {
     }
 
     @Override
-    public Session compare(ComparedJob job, ResultFile results, ParallelRunner runner, TimeBudget budget, int jobs) {
-        return new ReferenceComparison(this, job, results, runner, budget, jobs);
+    public Session compare(TriagedJob job, ResultFile journal, ParallelRunner runner, ResultListener listener) {
+        return new ReferenceComparison(this, job, journal, runner, listener);
     }
 
-    /** Returns the settings of a run with this reference in place of the build under test. */
+    /** Returns the settings of a run with this reference in place of the build under test, and without coverage. */
     RunSettings settings(RunSettings tested) {
-        return tested.withUnmodifiedTarget(target.toString());
+        return tested.withUnmodifiedTarget(target.toString())
+                .withJvmOptions(tested.jvmOptions().stream()
+                        .filter(option -> !option.equals(InstrumentedJar.OPTION))
+                        .toList());
     }
 
-    /** Returns whether the reference shows a symptom with the scenario and the seed of a run. */
+    @Override
     public boolean shows(RunSettings tested, Symptom symptom, ParallelRunner runner) throws InterruptedException {
         return obstacle(tested).isEmpty()
                 && runner.sample(PlannedRun.of(settings(tested)).withFollowUp(FollowUp.REPORT), runner.executor())

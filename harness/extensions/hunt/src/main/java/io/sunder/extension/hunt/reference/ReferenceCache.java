@@ -1,6 +1,5 @@
 package io.sunder.extension.hunt.reference;
 
-import io.sunder.harness.campaign.Origin;
 import io.sunder.harness.campaign.runs.JsonFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.error.RunException;
@@ -31,19 +30,17 @@ record ReferenceCache(List<Entry> scenarios) {
      * What is known about one scenario.
      *
      * @param build identifies the build under test, whose samples count only as long as it is unchanged
+     * @param pending the results that the next job continues, as in {@code results.jsonl}
      */
     record Entry(
             String fingerprint,
-            Origin origin,
+            String work,
             List<ComparedRun> ofReference,
             String build,
             List<ComparedRun> ofBuild,
-            List<Pending> pending) {}
-
-    /** The seed of a run, and its result as in {@code results.jsonl}. */
-    record Pending(long seed, JsonNode result) {
-        Pending {
-            ResultFile.fromJson(result); // rejects a damaged file while it is read
+            List<JsonNode> pending) {
+        Entry {
+            pending.forEach(ResultFile::fromJson); // rejects a damaged file while it is read
         }
     }
 
@@ -85,7 +82,7 @@ record ReferenceCache(List<Entry> scenarios) {
     static void add(Path file, List<Entry> newer) {
         Set<List<String>> seen = new HashSet<>();
         List<Entry> all = Stream.concat(newer.stream(), read(file).scenarios.stream())
-                .filter(entry -> seen.add(List.of(entry.fingerprint, entry.origin.work())))
+                .filter(entry -> seen.add(List.of(entry.fingerprint, entry.work)))
                 .sorted(Comparator.comparing(entry -> entry.pending.isEmpty()))
                 .limit(MAX_SCENARIOS)
                 .toList();

@@ -3,21 +3,22 @@ package io.sunder.extension.hunt.reference;
 import io.sunder.extension.hunt.reference.Finding.Part;
 import io.sunder.extension.hunt.reference.Questions.Run;
 import io.sunder.extension.hunt.reference.ReferenceCache.Entry;
-import io.sunder.extension.hunt.reference.ReferenceCache.Pending;
-import io.sunder.harness.campaign.ComparedJob;
-import io.sunder.harness.campaign.Origin;
-import io.sunder.harness.campaign.ReferenceBuild;
 import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
 import io.sunder.harness.campaign.runs.RunFindings;
-import io.sunder.harness.campaign.runs.RunFindings.Compared;
+import io.sunder.harness.campaign.runs.RunFindings.Stage;
+import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
-import io.sunder.harness.campaign.runs.TestedBuild;
-import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.triage.ReferenceBuild;
+import io.sunder.harness.campaign.triage.TriagedJob;
+import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Standing;
 import io.sunder.harness.diagnosis.ViolationGroup;
@@ -26,119 +27,112 @@ import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Compares the findings of a job with a reference, between the job's own runs, and keeps the answers in its results.
- * Thread-safe. A job calls {@link #resume} once; {@link #prepare}, {@link #add} and {@link #advance} for each result;
- * and {@link #save} at its end.
+ * Compares the findings in a job's journal with a reference, one run at a time, and appends the answers to the journal.
+ * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers.
  */
-public final class ReferenceComparison implements ReferenceBuild.Session {
-
-    /** The part of the job's time that comparisons may take until a regression is likely. */
-    private static final double SHARE = 0.25;
-
-    /** The part that recognized bugs may take while the job has runs of its own. A hunt meets a dozen of them. */
-    private static final double PRESUMED_SHARE = 0.05;
+final class ReferenceComparison implements ReferenceBuild.Session {
 
     private final Reference reference;
-    private final ComparedJob job;
-    private final ResultFile results;
+    private final TriagedJob job;
+    private final ResultFile journal;
     private final ParallelRunner runner;
-    private final TimeBudget budget;
-    private final int jobs;
+    private final ResultListener listener;
     private final ReferenceCache cache;
+    private final Questions questions;
 
-    private final Questions questions = new Questions();
+    /** The scenarios of the questions, by their fingerprints. */
     private final Map<String, ComparedScenario> scenarios = new LinkedHashMap<>();
-    private final Map<ComparedScenario, String> builds = new HashMap<>();
-    private final Map<RunKey, RunSummary> latest = new LinkedHashMap<>();
+
+    /** The results that have their questions, or that an earlier call has decided. */
+    private final Set<RunKey> reviewed = new HashSet<>();
+
+    /** The time of the runs for each result that the journal does not have yet. */
     private final Map<RunKey, Double> unsavedSeconds = new HashMap<>();
-    private double seconds;
-    private double presumedSeconds;
 
     /**
-     * Creates a comparison, and reads what earlier jobs have learned.
+     * Creates a comparison, and takes up the findings that earlier jobs have left in the cache.
      *
-     * @param jobs the number of runs that the job executes at a time
      * @throws RunException if the cache is damaged
      */
-    public ReferenceComparison(
-            Reference reference,
-            ComparedJob job,
-            ResultFile results,
-            ParallelRunner runner,
-            TimeBudget budget,
-            int jobs) {
+    ReferenceComparison(
+            Reference reference, TriagedJob job, ResultFile journal, ParallelRunner runner, ResultListener listener) {
         this.reference = reference;
         this.job = job;
-        this.results = results;
+        this.journal = journal;
         this.runner = runner;
-        this.budget = budget;
-        this.jobs = jobs;
+        this.listener = listener;
         this.cache = ReferenceCache.read(reference.cacheFile(job.name()));
-    }
-
-    @Override
-    public synchronized void resume() {
+        this.questions = new Questions(reference.toString());
+        journal.latest().stream()
+                .filter(result -> result.findings().attributions().stream()
+                        .map(FindingAttribution::kind)
+                        .noneMatch(Set.of(ReferenceAnswer.PENDING, ReferenceAnswer.REGRESSION)::contains))
+                .forEach(decided -> reviewed.add(decided.key()));
         for (Entry entry : cache.scenarios()) {
-            Optional<RunSettings> settings =
-                    entry.pending().isEmpty() ? Optional.empty() : job.recreate(entry.origin());
-            if (settings.isPresent()
-                    && new ComparedScenario(reference, entry.origin(), settings.get())
-                            .fingerprint.equals(entry.fingerprint())) {
-                ComparedScenario scenario = scenario(entry.origin(), settings.get());
-                entry.pending()
-                        .forEach(each -> resumed(ResultFile.fromJson(each.result()))
-                                .ifPresent(result -> ask(result, scenario, each.seed(), true)));
-            }
+            entry.pending().stream().map(ResultFile::fromJson).forEach(earlier -> carry(earlier, entry.fingerprint()));
         }
-        publish(questions.answer());
     }
 
-    private Optional<RunSummary> resumed(RunSummary earlier) {
-        Compared compared = earlier.findings().compared();
+    /** Continues an earlier job's finding if this job has its scenario, and adds it to the journal if it is not there. */
+    private void carry(RunSummary earlier, String fingerprint) {
+        Optional<RunSettings> settings = earlier.origin()
+                .flatMap(job::recreate)
+                .filter(run -> new ComparedScenario(reference, "", run).fingerprint.equals(fingerprint));
+        if (settings.isEmpty()) {
+            return;
+        }
+        Triaged triaged = earlier.findings().triaged();
         // The earlier job has reported the time that it spent.
         RunSummary carried = earlier.withFindings(
-                        earlier.findings().withCompared(new Compared(reopened(compared), 0, compared.steps())))
+                        earlier.findings().withTriaged(new Triaged(reopened(triaged), 0, triaged.steps(), Stage.FOUND)))
                 .against(job.baseline())
                 .withRunPath("")
                 .withSeconds(0)
                 .withDetails(List.of("an earlier job found this, and has its run"));
-        return results.latest(List.of(earlier.key())).stream()
-                .filter(saved -> saved.message().equals(earlier.message())
+        journal.latest().stream()
+                .filter(saved -> saved.origin().equals(earlier.origin())
+                        && saved.message().equals(earlier.message())
                         && !saved.findings().attributions().isEmpty())
                 .findFirst()
-                .or(() -> carried.isPending() ? Optional.of(job.add(carried)) : Optional.empty());
+                .or(() -> carried.isPending() ? Optional.of(add(carried)) : Optional.empty())
+                .filter(result -> !reviewed.contains(result.key()))
+                .ifPresent(result -> ask(result, true));
     }
 
     /** A regression is asked again. If the build is unchanged, its cached runs give the same answer at once. */
-    private static Map<ViolationGroup, FindingAttribution> reopened(Compared compared) {
-        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(compared.attributions());
+    private static Map<ViolationGroup, FindingAttribution> reopened(Triaged triaged) {
+        Map<ViolationGroup, FindingAttribution> attributions = new HashMap<>(triaged.attributions());
         attributions.replaceAll((group, found) -> found.kind() == ReferenceAnswer.REGRESSION
                 ? new FindingAttribution(ReferenceAnswer.PENDING, found.cause(), "a regression in an earlier job")
                 : found);
         return attributions;
     }
 
+    private RunSummary add(RunSummary result) {
+        return journal.add(result.withKey(job.keyOfAdded(result)));
+    }
+
     @Override
     public RunSummary prepare(RunSummary result) {
-        List<Part> parts = parts(result);
-        RunFindings findings =
-                result.findings().withGroups(parts.stream().map(Part::group).toList());
-        List<ViolationGroup> unexpected = result.withFindings(findings).newFindings();
+        List<Part> parts = Finding.split(result);
+        RunSummary split = result.withFindings(
+                result.findings().withGroups(parts.stream().map(Part::group).toList()));
+        List<ViolationGroup> unexpected = split.newFindings();
         Map<ViolationGroup, FindingAttribution> first = new HashMap<>();
         for (Part part : parts) {
             ViolationGroup group = part.group().withTicket(Optional.empty());
-            String cause = part.cause().toString();
+            String cause = FindingCause.of(part.group(), split).name();
             boolean accepted = part.group().isKnown() && result.standing(group) != Standing.EXPECTED;
             if ((accepted || unexpected.contains(group)) && reference.hasBugOf(group, result)) {
                 first.put(
@@ -151,11 +145,7 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
         }
         return first.isEmpty()
                 ? result
-                : result.withFindings(findings.withCompared(new Compared(first, 0, steps(result))));
-    }
-
-    private List<Part> parts(RunSummary result) {
-        return Finding.split(result.findings().groups(), job::topic);
+                : split.withFindings(split.findings().withTriaged(new Triaged(first, 0, steps(result), Stage.FOUND)));
     }
 
     private static long steps(RunSummary result) {
@@ -167,108 +157,77 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     @Override
-    public synchronized void add(Origin origin, RunSettings settings, RunSummary result) {
-        if (!result.findings().attributions().isEmpty() && !latest.containsKey(result.key())) {
-            ask(result, scenario(origin, settings), settings.scenario().seed(), false);
+    public Optional<Urgency> review() {
+        for (RunSummary result : journal.latest()) {
+            if (!reviewed.contains(result.key())) {
+                ask(result, false);
+            }
+        }
+        if (questions.stream().findAny().isPresent()) {
             publish(questions.answer());
-            saveCache();
+        }
+        return questions.next().map(Run::urgency);
+    }
+
+    /** Adds a question for each finding of a result that has a first answer. */
+    private void ask(RunSummary result, boolean carried) {
+        reviewed.add(result.key());
+        // What the scenario expects or a baseline accepts is not compared, and must not vouch for the rest.
+        List<Part> compared = Finding.split(result).stream()
+                .filter(part -> result.findings().attribution(part.group()).isPresent())
+                .toList();
+        Optional<RunSettings> settings =
+                compared.isEmpty() ? Optional.empty() : result.origin().flatMap(job::recreate);
+        if (settings.isEmpty()) {
+            return;
+        }
+        ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
+        for (Finding finding : Finding.of(compared)) {
+            List<ViolationGroup> groups = compared.stream()
+                    .filter(part -> part.manifestation().equals(finding.manifestation()))
+                    .map(Part::group)
+                    .toList();
+            boolean presumedOld = groups.stream().allMatch(group -> reference.hasBugOf(group, result));
+            questions.add(
+                    new Question(
+                            result, scenario, FindingCause.of(groups.get(0), result), finding, presumedOld, carried),
+                    result.findings().attribution(groups.get(0)).orElseThrow());
         }
     }
 
     private ComparedScenario scenario(Origin origin, RunSettings settings) {
-        ComparedScenario created = new ComparedScenario(reference, origin, settings);
+        ComparedScenario created = new ComparedScenario(reference, origin.work(), settings);
         return scenarios.computeIfAbsent(created.fingerprint, fingerprint -> {
-            if (reference.isIdentified(settings)) {
-                String build = identity(settings);
-                builds.put(created, build);
+            created.build.ifPresent(build -> {
                 created.addCached(cache.ofReference(fingerprint));
                 created.ofBuild.addAll(cache.ofBuild(fingerprint, build));
-            }
+            });
             return created;
         });
     }
 
-    /** Identifies the build under test. It is empty if the build can change unnoticed. */
-    private static String identity(RunSettings settings) {
-        TestedBuild build = TestedBuild.of(settings.scenario());
-        return build.unidentified().isEmpty() && !settings.runtime().mayUseImages()
-                ? settings.scenario().target() + " " + build.checksum() + " "
-                        + settings.scenario().cluster().properties().hashCode()
-                : "";
-    }
-
-    private void ask(RunSummary result, ComparedScenario scenario, long seed, boolean carried) {
-        latest.put(result.key(), result);
-        // What the scenario expects or a baseline accepts is not compared, and must not vouch for the rest.
-        List<Part> compared = parts(result).stream()
-                .filter(part -> result.findings().attribution(part.group()).isPresent())
-                .toList();
-        for (Finding finding : Finding.of(compared)) {
-            boolean presumedOld = compared.stream()
-                    .filter(part -> part.cause().equals(finding.cause()))
-                    .allMatch(part -> reference.hasBugOf(part.group(), result));
-            questions.add(new Question(result, scenario, seed, finding, presumedOld, carried));
-        }
-    }
-
     @Override
-    public void advance(Runnable beforeRun) throws InterruptedException {
-        run(beforeRun, budget::elapsed, PRESUMED_SHARE);
+    public void runNext() throws InterruptedException {
+        Run run = questions.next().orElseThrow();
+        Question question = run.question();
+        listener.triaging("comparing " + question.cause + ": "
+                + questions.evidence(question).describeRuns(reference.toString()));
+        RunSettings own = question.scenario.withSeed(run.seed());
+        // Signatures need the dumps, which come with the report.
+        PlannedRun planned =
+                PlannedRun.of(run.onReference() ? reference.settings(own) : own).withFollowUp(FollowUp.REPORT);
+        runner.sample(planned, runner.executor()).ifPresent(result -> complete(run, result));
     }
 
-    @Override
-    public void finish() throws InterruptedException {
-        run(() -> {}, budget::limit, SHARE);
-    }
-
-    private void run(Runnable beforeRun, Supplier<Duration> pace, double presumedShare) throws InterruptedException {
-        for (Optional<Run> next = claim(pace.get(), presumedShare);
-                next.isPresent();
-                next = claim(pace.get(), presumedShare)) {
-            Run run = next.get();
-            RunSettings own = run.question().scenario.withSeed(run.seed());
-            beforeRun.run();
-            // Signatures need the dumps, which come with the report.
-            PlannedRun planned = PlannedRun.of(run.onReference() ? reference.settings(own) : own)
-                    .withFollowUp(FollowUp.REPORT);
-            complete(run, runner.sample(planned, runner.executor()));
-        }
-    }
-
-    private synchronized Optional<Run> claim(Duration pace, double presumedShare) {
-        if (budget.isExhausted() || runner.isStopped() || job.isOver()) {
-            return Optional.empty();
-        }
-        double dueSeconds = jobs * pace.toMillis() / 1e3;
-        Optional<Run> next = questions.next(urgency -> switch (urgency) {
-            case LIKELY -> true;
-            case FIRST -> seconds < SHARE * jobs * budget.limit().toMillis() / 1e3;
-            case PENDING -> seconds < SHARE * dueSeconds;
-            case PRESUMED -> seconds < SHARE * dueSeconds && presumedSeconds < presumedShare * dueSeconds;
-        });
-        next.map(Run::question).ifPresent(question -> {
-            question.scenario.running = true;
-            job.comparing(question.cause() + ": " + questions.evidence(question).describeRuns(reference.toString()));
-        });
-        return next;
-    }
-
-    private synchronized void complete(Run run, Optional<RunSummary> ended) {
+    private void complete(Run run, RunSummary result) {
         ComparedScenario scenario = run.question().scenario;
-        scenario.running = false;
-        if (ended.isEmpty()) {
-            return;
-        }
-        RunSummary result = ended.get();
-        seconds += result.seconds();
-        presumedSeconds += run.question().presumedOld ? result.seconds() : 0;
         unsavedSeconds.merge(run.question().key, result.seconds(), Double::sum);
         if (result.hasVerdict()) {
             boolean conclusive = result.status() == Status.INVALID
                     || (result.status() == Status.VALID && result.liveness().tested());
             scenario.add(
                     run.onReference(),
-                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(parts(result))));
+                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(Finding.split(result))));
         } else {
             scenario.addError(run.onReference(), result.message());
         }
@@ -287,87 +246,90 @@ public final class ReferenceComparison implements ReferenceBuild.Session {
         RunSummary prepared = prepare(sample.withFindings(
                         new RunFindings(found.groups(), List.of(), found.expectedAnomalies(), found.guarantees()))
                 .against(job.baseline()));
-        boolean news = parts(prepared).stream()
+        boolean news = Finding.split(prepared).stream()
                 .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
                 .anyMatch(part -> questions.stream()
                         .noneMatch(
                                 asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
-        String remark = "found while comparing " + run.question().key + " with " + reference;
         if (news) {
-            RunSummary added = job.add(prepared.withRemark(remark));
-            ask(added, scenario, run.seed(), false);
-            job.compared(added);
+            // The time of the run counts for the result that was compared.
+            RunSummary added = add(prepared.withOrigin(run.question().origin.withSeed(run.seed()))
+                    .withSeconds(0)
+                    .withRemark("found while comparing " + run.question().key + " with " + reference));
+            ask(added, false);
+            listener.compared(added);
         }
         return news;
     }
 
     private void publish(Set<RunKey> changed) {
-        changed.forEach(key -> job.compared(update(key)));
+        changed.forEach(key -> listener.compared(update(key)));
     }
 
-    /** Writes the answers and the evidence so far into a saved result. */
+    /** Appends a result to the journal again, with the answers and the evidence so far. */
     private RunSummary update(RunKey key) {
-        Map<ComparedCause, FindingAttribution> answers = new HashMap<>();
+        Map<Manifestation, FindingAttribution> answers = new HashMap<>();
         questions.stream()
                 .filter(question -> question.key.equals(key))
-                .forEach(question -> answers.put(
-                        question.cause(), questions.evidence(question).attribution(reference.toString())));
+                .forEach(question -> answers.put(question.finding.manifestation(), questions.attribution(question)));
         double more = Objects.requireNonNullElse(unsavedSeconds.remove(key), 0.0);
-        RunSummary updated = results.update(key, saved -> {
-            Compared before = saved.findings().compared();
+        return journal.update(key, saved -> {
+            Triaged before = saved.findings().triaged();
             Map<ViolationGroup, FindingAttribution> all = new HashMap<>(before.attributions());
-            parts(saved)
+            Finding.split(saved)
                     .forEach(part -> all.computeIfPresent(
                             part.group().withTicket(Optional.empty()),
-                            (group, old) -> old.kind() == ReferenceAnswer.REGRESSION
-                                    ? old
-                                    : answers.getOrDefault(part.cause(), old)));
-            return saved.withFindings(
-                    saved.findings().withCompared(new Compared(all, before.seconds() + more, before.steps())));
+                            (group, old) -> answers.getOrDefault(part.manifestation(), old)));
+            return saved.withFindings(saved.findings()
+                    .withTriaged(new Triaged(all, before.seconds() + more, before.steps(), before.stage())));
         });
-        latest.put(key, updated);
-        return updated;
     }
 
     @Override
-    public synchronized void save() {
-        List.copyOf(latest.keySet()).forEach(this::update);
+    public void save() {
+        var unused = review();
+        questions.stream().map(question -> question.key).distinct().forEach(this::update);
         saveCache();
     }
 
     private void saveCache() {
-        if (!builds.isEmpty()) {
-            List<Entry> entries = scenarios.values().stream()
-                    .filter(builds::containsKey)
-                    .map(scenario -> new Entry(
-                            scenario.fingerprint,
-                            scenario.origin,
-                            scenario.ofReference,
-                            Objects.requireNonNull(builds.get(scenario)),
-                            scenario.ofBuild,
-                            pending(scenario)))
-                    .toList();
+        List<Entry> entries = scenarios.values().stream()
+                .flatMap(scenario -> scenario.build.stream()
+                        .map(build -> new Entry(
+                                scenario.fingerprint,
+                                scenario.work,
+                                scenario.ofReference,
+                                build,
+                                scenario.ofBuild,
+                                pending(scenario))))
+                .toList();
+        if (!entries.isEmpty()) {
             ReferenceCache.add(reference.cacheFile(job.name()), entries);
         }
     }
 
     /**
-     * Returns one result for each kind of finding of a scenario that is a regression, or is pending unless the next
-     * job could add little. The next job may not come across a rare regression by itself.
+     * Returns one result for each kind of finding of a scenario that its runs have shown to be a regression, or that is
+     * pending unless the next job could add little. The next job may not come across a rare regression by itself.
      */
-    private List<Pending> pending(ComparedScenario scenario) {
-        Map<Map.Entry<ComparedCause, Set<AnomalyKind>>, Pending> byKind = new LinkedHashMap<>();
+    private List<JsonNode> pending(ComparedScenario scenario) {
+        Map<Map.Entry<Manifestation, Set<AnomalyKind>>, RunSummary> byKind = new LinkedHashMap<>();
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
-            RunSummary result = Objects.requireNonNull(latest.get(question.key));
+            RunSummary result = journal.latest(List.of(question.key)).get(0);
             boolean continued =
                     result.isPending() && questions.evidence(question).needsAnotherJob();
-            if (continued || question.answer == ReferenceAnswer.REGRESSION) {
+            if (continued || (question.answer == ReferenceAnswer.REGRESSION && !scenario.ofReference.isEmpty())) {
                 byKind.putIfAbsent(
-                        Map.entry(question.cause(), question.finding.sizes().keySet()),
-                        new Pending(question.seed, ResultFile.toJson(result)));
+                        Map.entry(
+                                question.finding.manifestation(),
+                                question.finding.sizes().keySet()),
+                        result);
             }
         }
-        return byKind.values().stream().distinct().toList();
+        return byKind.values().stream()
+                .distinct()
+                .<JsonNode>map(ResultFile::toJson)
+                .toList();
     }
 }

@@ -1,0 +1,50 @@
+package io.sunder.harness.campaign;
+
+import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.triage.TriagedJob;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.scenario.Scenario;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A campaign as its triage sees it.
+ *
+ * @param planned the keys of the shard's own runs
+ */
+record CampaignJob(CampaignSources sources, Set<RunKey> planned, WorkShard shard, Baseline baseline)
+        implements TriagedJob {
+
+    static Origin origin(PlannedRun run) {
+        Scenario scenario = run.settings().scenario();
+        String defects = scenario.cluster().properties().getOrDefault(BuiltInBroker.DEFECT_PROPERTY, "");
+        return new Origin(
+                scenario.name() + " " + scenario.target() + " " + defects, 0, scenario.seed(), scenario.seed());
+    }
+
+    @Override
+    public String name() {
+        return "campaign " + shard;
+    }
+
+    @Override
+    public Optional<RunSettings> recreate(Origin origin) {
+        return sources.names().stream()
+                .map(name -> sources.plan(new RunKey(name, origin.number())))
+                .filter(run -> origin(run).work().equals(origin.work()))
+                .map(PlannedRun::settings)
+                .findFirst();
+    }
+
+    /** The campaign's own run with that seed may pass, on real nodes or after any change of the build. */
+    @Override
+    public RunKey keyOfAdded(RunSummary result) {
+        RunKey key = result.key();
+        return planned.contains(key) ? new RunKey(key.scenario() + "-earlier", key.seed()) : key;
+    }
+}

@@ -1,0 +1,213 @@
+package io.sunder.harness.campaign.triage;
+
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.ConfirmationRuns;
+import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunFindings.Stage;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.runs.Symptom;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import io.sunder.harness.campaign.shrink.ShrinkDirectory;
+import io.sunder.harness.campaign.shrink.ShrinkListener;
+import io.sunder.harness.campaign.shrink.ShrinkReport;
+import io.sunder.harness.campaign.shrink.ShrinkTask;
+import io.sunder.harness.campaign.shrink.WrittenScenario;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.run.trust.TrustPolicy;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.histories.history.Guarantee;
+import io.sunder.histories.history.SunderException;
+import io.sunder.histories.verdict.AnomalySelector;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Shrinks one run of each cause that has failed a job, and then confirms it on real nodes if it was simulated. The
+ * journal records the {@link Stage} of that run, so a later call continues there. Not thread-safe.
+ */
+final class FollowUps {
+    /** The number of runs by which a scenario is measured; in simulation, the number of seeds for a rare race. */
+    private static final int SHRINK_RUNS = 3;
+
+    /** Shrinking starts only if there is time for this many runs like the finding's own. */
+    private static final int MIN_SHRINK_RUNS = 4;
+
+    /** A run on real nodes starts only if this much time is left for it. */
+    private static final Duration REAL_RUN_TIME = Duration.ofSeconds(20);
+
+    private final ResultFile journal;
+    private final Baseline baseline;
+    private final Optional<ReferenceBuild> reference;
+    private final ParallelRunner runner;
+    private final ResultListener listener;
+
+    FollowUps(
+            ResultFile journal,
+            Baseline baseline,
+            Optional<ReferenceBuild> reference,
+            ParallelRunner runner,
+            ResultListener listener) {
+        this.journal = journal;
+        this.baseline = baseline;
+        this.reference = reference;
+        this.runner = runner;
+        this.listener = listener;
+    }
+
+    /** Takes the next step for the most important cause that is not finished. Returns false if none fits the time. */
+    boolean takeNext(Duration time) throws InterruptedException {
+        Optional<RunSummary> next = representatives(journal.latest()).stream()
+                .filter(result -> stage(result) != Stage.FINISHED && time.compareTo(minTime(result)) > 0)
+                .findFirst();
+        if (next.isPresent()) {
+            advance(journal.adopt(next.get()), runner.startBudget(time));
+        }
+        return next.isPresent();
+    }
+
+    /**
+     * Returns one run for each cause of each scenario: the one on which work has begun, or else the fastest. Violations
+     * come before clusters that did not recover, and frequent causes before rare ones.
+     */
+    static List<RunSummary> representatives(List<RunSummary> results) {
+        Map<List<Object>, List<RunSummary>> byCause = new LinkedHashMap<>();
+        for (RunSummary result : results) {
+            if (result.directory().isPresent() && result.origin().isPresent()) {
+                causeToShrink(result)
+                        .ifPresent(cause -> byCause.computeIfAbsent(
+                                        List.of(result.origin().get().work(), cause), unused -> new ArrayList<>())
+                                .add(result));
+            }
+        }
+        return byCause.values().stream()
+                .sorted(Comparator.comparing(
+                                (List<RunSummary> same) -> same.get(0).result() != Result.FAILED)
+                        .thenComparing(same -> -same.size()))
+                .map(same -> Collections.min(
+                        same, Comparator.comparing(FollowUps::stage).reversed().thenComparing(RunSummary::seconds)))
+                .toList();
+    }
+
+    /** A cluster that never started has seen no faults, so there is nothing to shrink. */
+    private static Optional<FindingCause> causeToShrink(RunSummary result) {
+        return switch (result.result()) {
+            case FAILED -> result.leadingFinding().map(group -> FindingCause.of(group, result));
+            case UNKNOWN ->
+                FindingCause.ofCluster(result).filter(cause -> result.liveness().started());
+            case PASSED, PENDING, ERROR -> Optional.empty();
+        };
+    }
+
+    private static Stage stage(RunSummary result) {
+        return result.findings().triaged().stage();
+    }
+
+    private static Duration minTime(RunSummary result) {
+        return stage(result) == Stage.FOUND
+                ? Duration.ofMillis(Math.round(MIN_SHRINK_RUNS * result.seconds() * 1_000))
+                : REAL_RUN_TIME;
+    }
+
+    /** Takes one step, and records it unless the job was stopped during it. A finding stands even if the step fails. */
+    private void advance(RunSummary finding, TimeBudget time) throws InterruptedException {
+        Optional<Signature> signature = finding.leadingFinding().map(ViolationGroup::signature);
+        Symptom symptom = signature.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
+        boolean shrinking = stage(finding) == Stage.FOUND;
+        listener.triaging((shrinking ? "shrinking " : "confirming ") + finding.key());
+        String remark;
+        Stage reached = Stage.FINISHED;
+        try {
+            SavedRun run = SavedRun.open(finding.runPath(), Path.of(finding.runPath()));
+            if (shrinking) {
+                AnomalySelector anomaly = signature
+                        .<AnomalySelector>map(Signature::anomaly)
+                        .orElse(new AnomalySelector.OfGuarantee(Guarantee.AVAILABILITY));
+                remark = shrink(run, anomaly, symptom, time);
+                reached = run.runtime().hasRealNodes() ? Stage.FINISHED : Stage.SHRUNK;
+            } else {
+                remark = new ConfirmationRuns(runner, () -> time.remaining().compareTo(REAL_RUN_TIME) < 0)
+                        .confirm(run, symptom);
+            }
+        } catch (SunderException e) {
+            remark = (shrinking ? "not shrunk: " : "not tried on real nodes: ") + e.getMessage();
+        }
+        if (!runner.isStopped()) {
+            record(finding.key(), reached, remark, time.elapsed());
+        }
+    }
+
+    private void record(RunKey key, Stage reached, String remark, Duration taken) {
+        RunSummary updated = journal.update(
+                key,
+                saved -> saved.withRemark(remark)
+                        .withFindings(saved.findings()
+                                .withTriaged(saved.findings().triaged().reached(reached, taken.toMillis() / 1e3))));
+        listener.followedUp(updated, remark);
+    }
+
+    /** Shrinks a run as {@code sunder shrink} does, in simulation if that shows it. Returns a remark on the result. */
+    private String shrink(SavedRun run, AnomalySelector anomaly, Symptom symptom, TimeBudget time)
+            throws InterruptedException {
+        ShrinkTask task =
+                new ShrinkTask(run, WrittenScenario.of(run, TrustPolicy.strict()), anomaly, false, SHRINK_RUNS, 1);
+        ShrinkDirectory directory = new ShrinkDirectory(run.directory().resolve("shrink"));
+        ParallelRunner candidates = runner.with((planned, created) -> runCandidate(planned, created, symptom));
+        Optional<ShrinkTask> simulated = run.runtime().hasRealNodes() && !task.hasStartedIn(directory)
+                ? task.inSimulation(progress -> {})
+                : Optional.empty();
+        ShrinkListener silent = new ShrinkListener() {};
+        ShrinkReport report = simulated
+                .orElse(task)
+                .shrink(
+                        symptom,
+                        candidates,
+                        simulated.isPresent() ? List.of(run) : List.of(),
+                        directory,
+                        false,
+                        time,
+                        silent);
+        if (simulated.isPresent() && report.history().isEmpty() && !runner.isStopped()) {
+            report = task.shrink(symptom, candidates, List.of(), directory, true, time, silent);
+        }
+        if (report.history().isPresent()) {
+            Seal.ofThisUser().write(RunDirectory.of(run.directory()).shrunk(), ScenarioFile.text(directory.scenario()));
+        }
+        return report.remark();
+    }
+
+    /**
+     * Runs a candidate with the dumps by which known bugs are recognized. If the reference shows the symptom too, the
+     * candidate may have shrunk into an old bug, and so counts as a miss.
+     */
+    private RunSummary runCandidate(PlannedRun planned, Consumer<RunDirectory> created, Symptom symptom)
+            throws InterruptedException {
+        boolean verdictOnly = planned.settings().simulation().followUp() == FollowUp.NONE;
+        RunSummary result = runner.executor()
+                .execute(verdictOnly ? planned.withFollowUp(FollowUp.REPORT) : planned, created)
+                .against(baseline);
+        return reference.isPresent()
+                        && symptom.isShownBy(result)
+                        && reference.get().shows(planned.settings(), symptom, runner)
+                ? result.asMiss()
+                : result;
+    }
+}

@@ -1,0 +1,142 @@
+package io.sunder.harness.campaign.triage;
+
+import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.TimeBudget;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.DoublePredicate;
+
+/**
+ * Investigates the findings in the journal of a campaign or hunt, and appends what it learns to that journal. It takes
+ * one step at a time, in this order of priority:
+ *
+ * <ol>
+ *   <li>the {@linkplain Urgency#isPressing pressing} runs of the comparison with a reference;
+ *   <li>shrinking one run of each cause that has failed the job, and confirming it on real nodes;
+ *   <li>the other runs of the comparison.
+ * </ol>
+ *
+ * <p>Thread-safe: the jobs offer it a turn between their own runs, and one of them takes it. See
+ * {@code docs/explanation/triage.md}.
+ */
+public final class Triage {
+    /** The part of all jobs' time that triage may take. With a last run that overruns, it stays below a third. */
+    static final double SHARE = 0.3;
+
+    /** After a campaign's own runs, shrinking and confirming get half of their time, but at least this much. */
+    private static final Duration MIN_FINAL_TIME = Duration.ofMinutes(4);
+
+    private final TriagedJob job;
+    private final ParallelRunner runner;
+    private final TimeBudget budget;
+    private final int jobs;
+    private final Optional<ReferenceBuild.Session> comparison;
+    private final FollowUps followUps;
+    private final Lock turn = new ReentrantLock();
+    private Duration spent = Duration.ZERO;
+
+    /**
+     * Creates the triage of one call of a job.
+     *
+     * @param budget the job's budget, which includes triage
+     * @param jobs the number of runs that the job executes at a time
+     */
+    public Triage(
+            TriagedJob job,
+            ResultFile journal,
+            Optional<ReferenceBuild> reference,
+            ParallelRunner runner,
+            TimeBudget budget,
+            int jobs,
+            ResultListener listener) {
+        this.job = job;
+        this.runner = runner;
+        this.budget = budget;
+        this.jobs = jobs;
+        this.comparison = reference.map(other -> other.compare(job, journal, runner, listener));
+        this.followUps = new FollowUps(journal, job.baseline(), reference, runner, listener);
+    }
+
+    /** Returns a new result as it enters the journal: with its origin, its tickets and its first answers. */
+    public RunSummary classify(RunSummary result, Origin origin) {
+        RunSummary known = result.withOrigin(origin).against(job.baseline());
+        return comparison.map(session -> session.prepare(known)).orElse(known);
+    }
+
+    /** Takes the steps that are due in a job that runs until the end of its budget. */
+    public void takeTurn() throws InterruptedException {
+        Duration allowance = shareOf(budget.limit(), SHARE);
+        takeTurn(true, allowance, allowance.dividedBy(comparison.isPresent() ? 4 : 2));
+    }
+
+    /** Like {@link #takeTurn()}, but only compares. The job calls {@link #finish} after its own runs. */
+    public void takeTurnToCompare() throws InterruptedException {
+        takeTurn(true, Duration.ZERO, Duration.ZERO);
+    }
+
+    /** Takes the remaining steps, once the job has no more runs of its own. */
+    public void finish() throws InterruptedException {
+        takeTurn(false, Duration.ZERO, Duration.ZERO);
+        Duration own = budget.elapsed().minus(spent);
+        Duration time = Collections.max(List.of(MIN_FINAL_TIME, own.dividedBy(2)));
+        takeTurn(false, spent.plus(time), time.dividedBy(2));
+    }
+
+    /** Completes the journal, and the cache for the next job. No job may have a turn. */
+    public void save() {
+        comparison.ifPresent(ReferenceBuild.Session::save);
+    }
+
+    /**
+     * Takes steps until none is due, unless another job has the turn.
+     *
+     * @param paced whether the job has runs of its own, so that triage gets only its share of the time so far
+     * @param allowance shrinking and confirming end when triage has taken this long
+     * @param maxFollowUp the maximum time to shrink or to confirm one cause
+     */
+    private void takeTurn(boolean paced, Duration allowance, Duration maxFollowUp) throws InterruptedException {
+        if (!turn.tryLock()) {
+            return;
+        }
+        try {
+            boolean stepped = true;
+            while (stepped) {
+                Duration start = budget.elapsed();
+                Duration time = Collections.min(List.of(maxFollowUp, allowance.minus(spent), budget.remaining()));
+                stepped = step(paced, time);
+                spent = spent.plus(budget.elapsed().minus(start));
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /** Takes the most important step if there is time for it, and returns whether it did. */
+    private boolean step(boolean paced, Duration followUpTime) throws InterruptedException {
+        Optional<Urgency> urgency = comparison.flatMap(ReferenceBuild.Session::review);
+        DoublePredicate hasTime = share -> !paced || spent.compareTo(shareOf(budget.elapsed(), share)) < 0;
+        if (budget.isExhausted() || runner.isStopped() || job.isOver() || !hasTime.test(SHARE)) {
+            return false;
+        }
+        if (urgency.filter(Urgency::isPressing).isEmpty() && followUps.takeNext(followUpTime)) {
+            return true;
+        }
+        if (urgency.filter(next -> hasTime.test(next.share)).isEmpty()) {
+            return false;
+        }
+        comparison.orElseThrow().runNext();
+        return true;
+    }
+
+    private Duration shareOf(Duration wallTime, double share) {
+        return Duration.ofMillis((long) (wallTime.toMillis() * share * jobs));
+    }
+}

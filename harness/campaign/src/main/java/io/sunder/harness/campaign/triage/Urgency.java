@@ -1,0 +1,27 @@
+package io.sunder.harness.campaign.triage;
+
+/** How soon a finding needs its next run for the comparison with a reference, the soonest first. */
+public enum Urgency {
+    /** A regression is likely. */
+    LIKELY(Triage.SHARE),
+    /** So far, its scenario has shown the finding often on the build under test, and never on the reference. */
+    AHEAD(Triage.SHARE),
+    /** The first runs, which show whether the finding repeats. */
+    FIRST(Triage.SHARE),
+    /** Nothing hints at a regression. The smaller share saves time for later findings. */
+    PENDING(0.2),
+    /** It is a recognized bug, whose rate is still being compared. A hunt meets a dozen of them. */
+    PRESUMED(0.05);
+
+    /** Such a run starts only while triage has taken less than this part of the job's time so far. */
+    final double share;
+
+    Urgency(double share) {
+        this.share = share;
+    }
+
+    /** Returns whether the run comes before any shrinking, because it may decide the job's result. */
+    boolean isPressing() {
+        return compareTo(FIRST) <= 0;
+    }
+}

@@ -1,0 +1,38 @@
+package io.sunder.extension.hunt.reference;
+
+import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.histories.history.PartitionName;
+import java.util.List;
+
+/**
+ * What the reference must show, in the same scenario, before a finding counts as pre-existing. It is narrower than the
+ * {@link FindingCause} by which findings are grouped, because an old bug in one place must not excuse a loss in
+ * another.
+ *
+ * @param origin the name of what explains the violations within their own partition
+ * @param topic the topic, or the role of a node
+ * @param onlyRequired whether only the requirements forbid the violations
+ */
+record Manifestation(String origin, String topic, boolean onlyRequired) {
+
+    /**
+     * Returns the manifestation of the violations of a group in one of its partitions.
+     *
+     * @param all the groups of its run, in their order
+     */
+    static Manifestation of(ViolationGroup group, String partition, List<ViolationGroup> all) {
+        List<ViolationGroup> inPartition = all.stream()
+                .filter(other -> other.counts().containsKey(partition))
+                .toList();
+        return new Manifestation(
+                FindingCause.nameOf(FindingCause.origin(group, inPartition)),
+                PartitionName.topicOf(partition),
+                group.signature().isAllowedBySettings());
+    }
+
+    /** Returns whether another differs at most in its topic. */
+    boolean isLike(Manifestation other) {
+        return origin.equals(other.origin) && onlyRequired == other.onlyRequired;
+    }
+}
