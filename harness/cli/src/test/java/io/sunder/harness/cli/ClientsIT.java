@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.phase.ScheduleEnd;
 import io.sunder.harness.run.plan.ClientChoice;
+import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.runner.ReusableCluster;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientSuspicion;
 import io.sunder.histories.verdict.Verdict;
@@ -219,11 +220,8 @@ public class ClientsIT {
                 .with(
                         Workload.PRODUCER,
                         Map.of("enable.idempotence", String.valueOf(idempotent), "delivery.timeout.ms", "120000")));
-        return cluster()
-                .execute(
-                        scenario,
-                        RunDirectory.create(folder, scenario.name(), Instant.now()),
-                        new ScheduleEnd(scenario))
-                .verdict();
+        RunSettings settings = ScheduleFile.replaySettings(
+                Map.of("ready-timeout", "3m"), scenario, ScenarioWriter.text(scenario), folder);
+        return new OngoingRuns().execute(settings, created -> {}).verdict();
     }
 }

@@ -155,10 +155,11 @@ class DecisionTest {
         assertThat(among.label().equals("PASSED")).isEqualTo(result == PASSED && lost == 0);
     }
 
-    private static Item.Sample episodes(int valid, int withoutResult, Item... others) {
+    private static Item.Sample episodes(int valid, int withoutVerdict, Item... others) {
         List<Item> all = new ArrayList<>(Collections.nCopies(valid, VALID));
         all.addAll(List.of(others));
-        return new Item.Sample(all, all.size() + (long) withoutResult);
+        all.addAll(Collections.nCopies(withoutVerdict, NO_VERDICT));
+        return new Item.Sample(all);
     }
 
     static Stream<Arguments> jobs() {

@@ -81,6 +81,18 @@ class StallErrorsTest {
         assertThat(errors()).singleElement().asString().contains("UNSTABLE_OFFSET_COMMIT", "3 times", "21.0 s");
     }
 
+    @Test
+    void theErrorOfTheStallIsAnUnusualExceptionOrElseAProtocolError() throws IOException {
+        logs(DISCONNECTED, 11, 35);
+        assertThat(clues().stallError()).isEmpty();
+
+        receives("b", "UNSTABLE_OFFSET_COMMIT", 21, 30, 39);
+        assertThat(clues().stallError().orElseThrow()).contains("UNSTABLE_OFFSET_COMMIT");
+
+        logs("a.b.OddException: epoch -5", 36);
+        assertThat(clues().stallError().orElseThrow()).contains("OddException");
+    }
+
     private void logs(String stackTrace, int... seconds) {
         for (int second : seconds) {
             log.append("[" + START.plusSeconds(second) + "] ERROR failed\n" + stackTrace + "\n");
@@ -107,6 +119,10 @@ class StallErrorsTest {
     }
 
     private List<String> errors() throws IOException {
+        return clues().lines();
+    }
+
+    private Clues clues() throws IOException {
         Files.writeString(Files.createDirectories(run.resolve("nodes/broker-2")).resolve("server.log"), log);
         Path trace = run.resolve("responses.jsonl");
         try (TraceWriter writer = new TraceWriter(Files.newOutputStream(trace), Optional.empty())) {

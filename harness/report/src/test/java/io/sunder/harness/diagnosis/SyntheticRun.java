@@ -7,6 +7,10 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
+import io.sunder.histories.verdict.Findings;
+import io.sunder.histories.verdict.UnknownReason;
+import io.sunder.histories.verdict.Verdict;
+import io.sunder.histories.verdict.Verdict.Outcome;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -133,6 +138,33 @@ public final class SyntheticRun {
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(dump))) {
             out.write(JsonMapper.shared().writeValueAsBytes(log));
         }
+    }
+
+    /** Returns a copy of a verdict with other findings and unknown reasons. */
+    public static Verdict changed(Verdict verdict, List<Findings> findings, List<UnknownReason> reasons) {
+        return new Verdict(
+                Outcome.of(findings, reasons),
+                verdict.guarantees(),
+                verdict.history(),
+                verdict.events(),
+                verdict.operations(),
+                verdict.contract(),
+                verdict.requirements(),
+                verdict.topicContracts(),
+                findings,
+                findings,
+                reasons,
+                verdict.faults(),
+                List.of(),
+                verdict.availability(),
+                verdict.unavailableLimitMs(),
+                verdict.warnings(),
+                verdict.provenance(),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Writes the run, and returns its result. */

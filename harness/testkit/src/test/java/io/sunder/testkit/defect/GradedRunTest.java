@@ -65,7 +65,7 @@ class GradedRunTest {
         RunSummary result = RunSummary.of(
                 new RunKey("s", 1),
                 ExpectedVerdict.VALID,
-                new RunResult(RunDirectory.of(Path.of("run")), verdict, List.of(), List.of()));
+                new RunResult(RunDirectory.of(Path.of("run")), verdict, List.of(), List.of(), Optional.empty()));
         return GradedRun.of(result, new PlantedDefect("id", "", anomaly, Optional.empty(), "", "").symptom(), affected);
     }
 

@@ -20,7 +20,9 @@ class TrunkNightIT {
 
     private static final String RELEASE = "kafka:" + MutatedKafka.VERSION;
     private static final Duration BUDGET = Duration.ofMinutes(4);
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    /** A failing campaign also shrinks its finding, for up to four minutes. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(14);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -64,7 +66,7 @@ class TrunkNightIT {
                 compare(trunk, "run", "scenario.yaml", "--seeds=1", "--property=sunder.defect=" + mutant.name());
 
         assertThat(outcome()).as(output).isEqualTo("failed");
-        assertThat(output).contains("shows a regression: premature-commit in orders", "6 of 6 on your build");
+        assertThat(output).contains("shows a regression: premature-commit", "6 of 6 on your build");
     }
 
     @Test

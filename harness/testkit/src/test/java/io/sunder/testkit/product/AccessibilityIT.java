@@ -36,7 +36,7 @@ class AccessibilityIT {
         browser = new Browser();
         var ended = SunderProcess.run(
                 folder,
-                Duration.ofMinutes(10),
+                Duration.ofMinutes(14), // includes four minutes of triage
                 "run",
                 "kafka-missed-epoch",
                 "acks-1-leader-lost",

@@ -46,13 +46,13 @@ class ConfirmationRunsTest {
     }
 
     private String remark(List<String> omittedFaults, RunSummary... results) throws InterruptedException {
-        List<RunSummary> replays = ending(results).replay(attempt(), LOSS);
+        List<RunSummary> replays = ending(results).untilShown(number -> attempt(), results.length, LOSS);
         return ConfirmationRuns.describe(LOSS.rate(replays), replays, omittedFaults);
     }
 
     @Test
     void theRateCountsOnlyReplaysWithAVerdict() throws InterruptedException {
-        assertThat(remark(List.of(), MISS, HIT, ERROR, HIT, HIT)).isEqualTo("confirmed on " + NODES + " in 2 of 3");
+        assertThat(remark(List.of(), MISS, ERROR, HIT)).isEqualTo("confirmed on " + NODES + " in 1 of 2");
         assertThat(remark(List.of(), ERROR)).contains("no replay on " + NODES + " reached a verdict", "no port free");
     }
 

@@ -79,7 +79,7 @@ class ReproductionTest {
 
     @Test
     void aReplayThatTestedNothingIsNotAMiss() throws InterruptedException {
-        RunSummary vacuous = miss(Status.UNKNOWN, new Liveness(0, true, false), "");
+        RunSummary vacuous = miss(Status.UNKNOWN, new Liveness(0, true, false, true, Optional.empty()), "");
         Reproduction reproduction = replay(
                 new Reproduction(Outcome.INVALID, List.of(Symptom.of(AnomalyKind.LOST_WRITE)), false), LOST, vacuous);
         String summary = reproduction.summary().get(0);

@@ -44,21 +44,22 @@ class ResultFileTest {
     }
 
     @Test
-    void savesLivenessFindings() {
+    void savesLivenessTriageAndOrigin() {
         RunSummary stalled = new RunSummary(
                 new RunKey("a", 1),
                 Status.UNKNOWN,
                 Status.VALID,
                 Map.of(),
-                new Liveness(9_000, false, false),
+                new Liveness(9_000, false, false, false, Optional.of("OddException")),
                 "",
                 1,
                 "",
                 List.of(),
                 Optional.empty(),
-                RunFindings.NONE);
+                RunFindings.NONE.withTriaged(RunFindings.Triaged.NONE.reached(RunFindings.Stage.SHRUNK, 2.5)),
+                Optional.of(new Origin("work", -3, 4, 5)));
         file.add(stalled);
-        assertEquals(List.of(stalled), file.read());
+        assertEquals(List.of(stalled), new ResultFile(directory.resolve("nightly")).read());
     }
 
     @Test

@@ -1,15 +1,22 @@
 package io.sunder.harness.campaign.runs;
 
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.diagnosis.Signature;
+import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.read.HistorySource;
+import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Results for tests. */
 public final class Results {
@@ -30,7 +37,8 @@ public final class Results {
                 RunDirectory.of(Path.of("")),
                 HistoryCheck.check(HistorySource.of(history).requiring(Requirements.CONTRACT)),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         return RunSummary.of(new RunKey(scenario, seed), ExpectedVerdict.VALID, run)
                 .withRunPath("");
     }
@@ -57,6 +65,36 @@ public final class Results {
     public static RunSummary control(long seed, Status status) {
         return RunSummary.of(new RunKey("control", seed), status, Status.INVALID, Map.of("duplicate", 1L), "twice")
                 .withSeconds(10);
+    }
+
+    /** Returns the result of a run whose cluster did not recover, or did not even start, with an error in its log. */
+    public static RunSummary stalled(String scenario, long seed, boolean started, String error) {
+        return new RunSummary(
+                new RunKey(scenario, seed),
+                Status.UNKNOWN,
+                Status.VALID,
+                Map.of(),
+                new RunSummary.Liveness(0, false, true, started, Optional.of(error)),
+                "stalled",
+                5,
+                "",
+                List.of(),
+                Optional.empty(),
+                RunFindings.NONE);
+    }
+
+    /** Returns the result of a run with these violations. It is valid without any. */
+    public static RunSummary found(String scenario, long seed, ViolationGroup... groups) {
+        Map<String, Long> violations = Stream.of(groups)
+                .collect(Collectors.toMap(
+                        group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum));
+        return of(scenario, seed, groups.length == 0 ? Status.VALID : Status.INVALID, violations)
+                .withFindings(RunFindings.NONE.withGroups(List.of(groups)));
+    }
+
+    /** Returns one violation without a known cause. */
+    public static ViolationGroup violation(AnomalyKind anomaly, String partition) {
+        return new ViolationGroup(new Signature(anomaly, Set.of()), Map.of(partition, 1L));
     }
 
     public static RunSummary inconclusive(String scenario, long seed, Status status) {

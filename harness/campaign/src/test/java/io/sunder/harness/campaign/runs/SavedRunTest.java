@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +75,8 @@ class SavedRunTest {
                 RunDirectory.of(first),
                 HistoryCheck.check(Path.of("../../histories/examples/vanished-read.jsonl")),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertEquals(List.of(durability), run.select(List.of()));
         assertTrue(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shrinks partitions and settings, with the strategy for real nodes. */
+/** Shrinks partitions and settings, with the strategy for real nodes. The anomaly always needs the fault. */
 class ShrinkSetupTest {
     private static final String ORIGINAL = """
             name: setup
@@ -56,10 +56,11 @@ class ShrinkSetupTest {
     }
 
     private ShrinkResult shrink(String yaml, Function<Scenario, RunSummary> cluster) throws InterruptedException {
-        Rerun rerun = candidate -> Optional.of(cluster.apply(candidate));
+        Scenario original = ScenarioFile.parse("setup", yaml);
+        Rerun rerun = candidate -> Optional.of(candidate.faults().isEmpty() ? VALID : cluster.apply(candidate));
         TimeBudget budget = new TimeBudget(TimeBudget.UNLIMITED);
         return new Shrinker(rerun, Symptom.of(AnomalyKind.LOST_WRITE), 3, directory, budget, new ShrinkListener() {})
-                .shrinkSetup(ScenarioFile.parse("setup", yaml));
+                .shrink(original, original);
     }
 
     /** Returns whether a scenario has a setting that Sunder adds, because it either lists or implies it. */

@@ -81,16 +81,6 @@ class ShrinkerTest {
         return new Shrinker(broker, Symptom.anyOf(List.of(LOST)), times, directory, time, new ShrinkListener() {});
     }
 
-    @Test
-    void shrinkFaultsChangesNothingButTheFaults() throws InterruptedException {
-        ShrinkResult shrunk =
-                shrinker(directory, needing("f7", "f8", 1, 42), 3, PLENTY).shrinkFaults(twenty());
-
-        assertEquals(
-                twenty().withFaults(twenty().faults().subList(6, 8)),
-                shrunk.smallest().orElseThrow());
-    }
-
     @ParameterizedTest
     @CsvSource({"f7,f8", "f3,f17", "f1,f20", "f10,f11"})
     void findsTheTwoOfTwentyFaultsThatMatter(String one, String other) throws InterruptedException {

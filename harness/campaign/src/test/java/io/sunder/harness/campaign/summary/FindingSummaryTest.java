@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.Results;
-import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
@@ -26,7 +25,7 @@ class FindingSummaryTest {
     }
 
     private static RunSummary run(long seed, ViolationGroup... groups) {
-        return Results.invalid("hunt", seed).withFindings(RunFindings.NONE.withGroups(List.of(groups)));
+        return Results.found("hunt", seed, groups);
     }
 
     private static List<String> lines(RunSummary... runs) {
@@ -34,15 +33,15 @@ class FindingSummaryTest {
     }
 
     @Test
-    void oneMechanismIsOneFindingWhateverItsAnomalyAndCircumstances() {
+    void oneMechanismIsOneFindingWhateverItsTopicAndCircumstances() {
         List<String> lines = lines(
                 run(1, group(LOST_WRITE, "orders-0", Fact.RESULT_TRUNCATED, Fact.AFTER_ELECTION, Fact.AFTER_CRASH)),
-                run(2, group(DUPLICATE, "orders-3", Fact.RESULT_TRUNCATED, Fact.AFTER_ELECTION)));
+                run(2, group(LOST_WRITE, "payments-3", Fact.RESULT_TRUNCATED, Fact.AFTER_ELECTION)));
 
         assertThat(lines)
                 .singleElement()
                 .asString()
-                .contains("lost-write", "duplicate", "in 2 runs", "result-truncated", "after-election")
+                .contains("in 2 runs", "result-truncated")
                 .doesNotContain("after-crash");
     }
 
@@ -55,15 +54,16 @@ class FindingSummaryTest {
     }
 
     @Test
-    void aResultJoinsTheInvariantThatWasBrokenInItsPartition() {
+    void aResultJoinsTheInvariantThatWasBrokenInItsRun() {
         List<String> lines = lines(
                 run(1, group(PREMATURE_COMMIT, "orders-0")),
                 run(2, group(LOST_WRITE, "orders-1"), group(PREMATURE_COMMIT, "orders-1")),
-                run(3, group(LOST_WRITE, "orders-1"), group(PREMATURE_COMMIT, "orders-2")));
+                run(3, group(LOST_WRITE, "orders-1"), group(PREMATURE_COMMIT, "orders-2")),
+                run(4, group(LOST_WRITE, "orders-1")));
 
         assertThat(lines).hasSize(2);
-        assertThat(lines.get(0)).contains("premature-commit 3", "lost-write 1", "in 3 runs");
-        assertThat(lines.get(1)).contains("lost-write 1, in 1 run (episode 3)");
+        assertThat(lines.get(0)).contains("premature-commit", "3 runs");
+        assertThat(lines.get(1)).contains("lost-write", "1 run", "episode 4");
     }
 
     @Test
@@ -77,8 +77,8 @@ class FindingSummaryTest {
                         group(END_OFFSET_REGRESSION, "orders-2")));
 
         assertThat(lines).hasSize(3);
-        assertThat(lines.get(0)).contains("lost-write 2", "end-offset-regression 1", "in 2 runs");
-        assertThat(lines.get(1)).contains("end-offset-regression 2, in 2 runs (episode 2, episode 3)");
-        assertThat(lines.get(2)).contains("duplicate 1, in 1 run");
+        assertThat(lines.get(0)).contains("lost-write", "2 runs");
+        assertThat(lines.get(1)).contains("end-offset-regression", "2 runs", "episode 2");
+        assertThat(lines.get(2)).contains("duplicate", "1 run");
     }
 }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +51,7 @@ class SummariesTest {
                 List.of(),
                 comparison,
                 Baseline.NONE,
-                OptionalInt.empty());
+                false);
     }
 
     @Test
@@ -103,7 +102,7 @@ class SummariesTest {
                 List.of(),
                 Optional.empty(),
                 Baseline.NONE,
-                OptionalInt.empty());
+                false);
     }
 
     private static void assertDescribesTheFailure(String text) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.SyntheticRun;
@@ -12,18 +14,16 @@ import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.runner.RunResult;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
-import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** What the verdict of an episode means to a hunt: its result, and the causes of its findings. */
 class DiagnosisTest {
 
     @TempDir
@@ -34,10 +34,10 @@ class DiagnosisTest {
     }
 
     /** Diagnoses a run under the shipped baseline, with these unknown reasons. */
-    private static Diagnosis diagnose(RunResult run, UnknownReason.Kind... kinds) {
-        RunResult changed =
-                new RunResult(run.directory(), withUnknown(run.verdict(), kinds), run.violations(), List.of());
-        return Diagnosis.of(new RunKey("hunt", 1), changed, Baseline.kafka(), UnaryOperator.identity());
+    private static RunSummary diagnose(RunResult run, UnknownReason.Kind... kinds) {
+        RunResult changed = new RunResult(
+                run.directory(), withUnknown(run.verdict(), kinds), run.violations(), List.of(), Optional.empty());
+        return EpisodeExecutor.summarize(new RunKey("hunt", 1), changed, Baseline.kafka());
     }
 
     private RunResult withoutViolation() {
@@ -46,44 +46,44 @@ class DiagnosisTest {
 
     @Test
     void aKnownBugIsNamedByItsTicketEvenIfFaultsHadNoEffect() {
-        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
+        RunSummary result = diagnose(known(), UnknownReason.Kind.NOTHING_ACKNOWLEDGED_BEFORE_HEAL);
 
-        assertThat(diagnosis.symptom()).contains("KAFKA-15591");
-        assertThat(diagnosis.known()).isTrue();
-        assertEquals(Status.INVALID, status(diagnosis));
+        assertThat(causes(result)).contains("KAFKA-15591");
+        assertEquals(Result.PASSED, result.result());
+        assertEquals(Status.INVALID, result.status());
     }
 
     @Test
     void theResultOfAnEpisodeHasTheGuaranteesOfItsVerdict() {
         RunResult run = known();
 
-        assertThat(diagnose(run).result().guarantees()).isEqualTo(run.verdict().guarantees());
+        assertThat(diagnose(run).guarantees()).isEqualTo(run.verdict().guarantees());
     }
 
     @Test
     void anEpisodeThatLostItsEvidenceIsUnknownEvenWithAKnownBug() {
         for (RunResult run : List.of(known(), withoutViolation())) {
-            Diagnosis diagnosis = diagnose(run, UnknownReason.Kind.EVIDENCE_MISSING);
+            RunSummary result = diagnose(run, UnknownReason.Kind.EVIDENCE_MISSING);
 
-            assertThat(diagnosis.isVacuous()).isFalse();
-            assertEquals(Result.UNKNOWN, diagnosis.result().result());
+            assertThat(result.findings().gaps()).isNotEmpty();
+            assertEquals(Result.UNKNOWN, result.result());
         }
     }
 
     @Test
     void aKnownBugHidesNoOtherCause() {
-        Diagnosis diagnosis = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
+        RunSummary result = diagnose(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW).result(folder));
 
-        assertThat(diagnosis.symptom()).contains("duplicate");
-        assertThat(diagnosis.known()).isFalse();
+        assertThat(causes(result)).contains("duplicate");
+        assertEquals(Result.FAILED, result.result());
     }
 
     @Test
     void aKnownBugDoesNotHideAClusterThatStaysBroken() {
-        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.NOT_RECOVERED);
+        RunSummary result = diagnose(known(), UnknownReason.Kind.NOT_RECOVERED);
 
-        assertThat(diagnosis.symptom()).contains("no-recovery");
-        assertEquals(Result.UNKNOWN, diagnosis.result().result());
+        assertThat(causes(result)).contains("no-recovery");
+        assertEquals(Result.UNKNOWN, result.result());
     }
 
     @Test
@@ -99,86 +99,72 @@ class DiagnosisTest {
                 RunDirectory.of(folder), SyntheticRun.write(folder, history.replace('\'', '"'), List.of()));
 
         assertThat(diagnose(run, UnknownReason.Kind.NO_FINAL_READ, UnknownReason.Kind.UNREAD_RECORDS)
-                        .known())
-                .isTrue();
-        assertThat(diagnose(run, UnknownReason.Kind.NO_FINAL_READ, UnknownReason.Kind.NOT_RECOVERED)
-                        .symptom())
+                        .result())
+                .isEqualTo(Result.PASSED);
+        assertThat(causes(diagnose(run, UnknownReason.Kind.NO_FINAL_READ, UnknownReason.Kind.NOT_RECOVERED)))
                 .contains("no-recovery");
-        assertThat(diagnose(known(), UnknownReason.Kind.NO_FINAL_READ).symptom())
-                .contains("no-recovery");
+        assertThat(causes(diagnose(known(), UnknownReason.Kind.NO_FINAL_READ))).contains("no-recovery");
     }
 
     /** Returns a copy of a verdict with one unknown reason of each given kind. */
-    static Verdict withUnknown(Verdict verdict, UnknownReason.Kind... kinds) {
+    private static Verdict withUnknown(Verdict verdict, UnknownReason.Kind... kinds) {
         List<UnknownReason> reasons = Stream.of(kinds)
                 .map(kind -> new UnknownReason(kind, kind.json()))
                 .toList();
-        return new Verdict(
-                Outcome.of(verdict.findings(), reasons),
-                verdict.guarantees(),
-                verdict.history(),
-                verdict.events(),
-                verdict.operations(),
-                verdict.contract(),
-                verdict.requirements(),
-                verdict.topicContracts(),
-                verdict.findings(),
-                verdict.findings(),
-                reasons,
-                verdict.faults(),
-                List.of(),
-                verdict.availability(),
-                verdict.unavailableLimitMs(),
-                verdict.warnings(),
-                verdict.provenance(),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of());
+        return SyntheticRun.changed(verdict, verdict.findings(), reasons);
     }
 
-    private static Status status(Diagnosis diagnosis) {
-        return diagnosis.result().status();
+    private static List<String> causes(RunSummary result) {
+        return FindingCause.allOf(result).stream().map(FindingCause::name).toList();
     }
 
     @ParameterizedTest
     @EnumSource(UnknownReason.Kind.class)
     void onlyAReasonAboutTheClusterIsBlamedOnTheBroker(UnknownReason.Kind kind) {
-        Diagnosis diagnosis = diagnose(withoutViolation(), kind);
-        UnknownReason.Category category = diagnosis.verdict().unknown().get(0).category();
+        RunSummary result = diagnose(withoutViolation(), kind);
+        UnknownReason.Category category = new UnknownReason(kind, "").category();
 
-        String symptom = kind == UnknownReason.Kind.CLUSTER_NOT_READY ? "never-ready" : "no-recovery";
-        assertEquals(
-                category == UnknownReason.Category.CLUSTER ? Optional.of(symptom) : Optional.empty(),
-                diagnosis.symptom());
-        assertEquals(
-                category == UnknownReason.Category.HARNESS ? Status.HARNESS_ERROR : Status.UNKNOWN, status(diagnosis));
-        assertEquals(category == UnknownReason.Category.VACUOUS, diagnosis.isVacuous());
+        String cause = kind == UnknownReason.Kind.CLUSTER_NOT_READY ? "never-ready" : "no-recovery";
+        assertEquals(category == UnknownReason.Category.CLUSTER ? List.of(cause) : List.of(), causes(result));
+        assertEquals(category == UnknownReason.Category.HARNESS ? Result.ERROR : Result.UNKNOWN, result.result());
+    }
+
+    @Test
+    void aNodeThatExitsAtTheStartIsAFinding() {
+        String exit =
+                "{'index':0,'time':0,'process':'observer','type':'info','f':'node','value':{'node':2,'state':'exited',"
+                        + "'role':'broker','cause':'self','exception':'java.lang.IllegalStateException: no log directory'}}\n";
+        String history = (SyntheticRun.header("3.7.0") + exit).replace('\'', '"');
+        RunResult run = RunResult.of(RunDirectory.of(folder), SyntheticRun.write(folder, history, List.of()));
+
+        RunSummary result = diagnose(run, UnknownReason.Kind.CLUSTER_NOT_READY);
+
+        assertEquals(Result.FAILED, result.result());
+        assertThat(causes(result)).singleElement().asString().contains("node-exit", "IllegalStateException");
     }
 
     @Test
     void aClusterThatIsStillRecoveringIsNoFinding() {
-        Diagnosis diagnosis = diagnose(
+        RunSummary result = diagnose(
                 withoutViolation(), UnknownReason.Kind.STILL_RECOVERING, UnknownReason.Kind.INCOMPLETE_FINAL_READ);
 
-        assertThat(diagnosis.symptom()).isEmpty();
+        assertThat(causes(result)).isEmpty();
     }
 
     @Test
     void aClusterThatDoesNotRecoverFromAFailedFaultIsAHarnessError() {
-        Diagnosis diagnosis = diagnose(known(), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
+        RunSummary result = diagnose(known(), UnknownReason.Kind.FAULT_FAILED, UnknownReason.Kind.NOT_RECOVERED);
 
-        assertThat(diagnosis.symptom()).isEmpty();
-        assertEquals(Status.HARNESS_ERROR, status(diagnosis));
+        assertThat(FindingCause.ofCluster(result)).isEmpty();
+        assertEquals(Status.HARNESS_ERROR, result.status());
     }
 
     @Test
     void aCrashedCheckerDoesNotHideTheViolationOfAnother() {
-        Diagnosis diagnosis =
+        RunSummary result =
                 diagnose(new SyntheticRun("1:0:0 1:0:0").result(folder), UnknownReason.Kind.CHECKER_CRASHED);
 
-        assertThat(diagnosis.symptom().orElseThrow()).startsWith("duplicate");
-        assertEquals(Status.INVALID, status(diagnosis));
+        assertThat(causes(result)).contains("duplicate");
+        assertEquals(Status.INVALID, result.status());
     }
 }

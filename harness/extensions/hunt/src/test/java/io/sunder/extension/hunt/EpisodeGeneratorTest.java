@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,7 @@ class EpisodeGeneratorTest {
     void episodesOnTheBuiltInBrokerNeedNoCoordinator() {
         EpisodeGenerator generator = generator("target-broker", Runtimes.named("simulation"), FeatureChoice.RANDOM);
         for (int i = 1; i <= 200; i++) {
-            Scenario scenario = generator.scenario(generator.draw(i, draws), "t", i);
+            Scenario scenario = generator.scenario(generator.draw(draws), i);
 
             assertThat(scenario.workload().kind().coordinatorTopics()).isEmpty();
             assertThat(ScenarioWriter.text(scenario)).doesNotContain("group.id", "coordinator(");
@@ -103,12 +102,12 @@ class EpisodeGeneratorTest {
         // These are drawn only if the user gives them.
         Set<String> kinds = new TreeSet<>(Set.of("upgrade", "disk-full", "clock-skew", "run"));
         if (runtime.hasRealNodes()) {
-            kinds.add("raise-metadata-version"); // the next episode would use the same cluster
+            kinds.add("raise-metadata-version"); // only simulations draw it
         }
         kinds.add("crash-point"); // it needs an application
         for (int i = 0; i < 500; i++) {
-            EpisodePlan plan = generator.draw(1 + 40 * i, draws);
-            Scenario scenario = generator.scenario(plan, "t", i);
+            EpisodePlan plan = generator.draw(draws);
+            Scenario scenario = generator.scenario(plan, i);
             assertEquals(scenario, ScenarioFile.parse("episode", ScenarioWriter.text(scenario)));
             assertThat(plan.faults()).hasSizeBetween(1, EpisodeGenerator.MAX_FAULTS);
             List<String> crashes = scenario.faults().stream()
@@ -127,7 +126,7 @@ class EpisodeGeneratorTest {
                 .toList();
         for (int i = 0; i < 20_000 && !kinds.containsAll(expected); i++) {
             generator
-                    .scenario(generator.draw(1 + 40 * i, draws), "t", i)
+                    .scenario(generator.draw(draws), i)
                     .faults()
                     .forEach(spec -> kinds.add(spec.fault().name()));
         }
@@ -136,7 +135,7 @@ class EpisodeGeneratorTest {
 
     @Test
     void aBackgroundFaultIsInItsShareOfTheEpisodesAndOutlastsTheOthers() {
-        List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(1, draws))
+        List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(draws))
                 .filter(plan -> plan.features().names().contains("log"))
                 .limit(1_000)
                 .toList();
@@ -155,23 +154,23 @@ class EpisodeGeneratorTest {
     }
 
     @Test
-    void onlyASimulatedEpisodeThatReplacesADiskHasFrequentPreferredElections() {
+    void onlyAnEpisodeThatReplacesADiskHasFrequentPreferredElections() {
         String interval = "leader.imbalance.check.interval.seconds";
         FeatureChoice choice = new FeatureChoice(Set.of("wipe"), Set.of());
         FeatureSet features =
-                generator(Runtimes.named("process"), choice).draw(1, draws).features();
+                generator(Runtimes.named("process"), choice).draw(draws).features();
         EpisodeGenerator simulated = generator(Runtimes.named("simulation"));
         List<PlannedFault> wipe = List.of(new PlannedFault(0, 500, "wipe", 1));
         List<PlannedFault> stop = List.of(new PlannedFault(0, 500, "stop", 1));
         EpisodePlan wiped = new EpisodePlan(features, wipe);
 
-        assertThat(simulated.scenario(wiped, "t", 1).cluster().properties()).containsKey(interval);
+        assertThat(simulated.scenario(wiped, 1).cluster().properties()).containsKey(interval);
         assertThat(simulated
-                        .scenario(new EpisodePlan(features, stop), "t", 1)
+                        .scenario(new EpisodePlan(features, stop), 1)
                         .cluster()
                         .properties())
                 .doesNotContainKey(interval);
-        assertThat(GENERATOR.scenario(wiped, "t", 1).cluster().properties()).doesNotContainKey(interval);
+        assertThat(GENERATOR.scenario(wiped, 1).cluster().properties()).containsKey(interval);
     }
 
     @Test
@@ -179,7 +178,7 @@ class EpisodeGeneratorTest {
         EpisodeGenerator generator =
                 generator(Runtimes.named("simulation"), new FeatureChoice(Set.of("slow-polls"), Set.of()));
         for (int i = 1; i <= 10; i++) {
-            assertThat(ScenarioWriter.text(generator.scenario(generator.draw(i, draws), "t", i)))
+            assertThat(ScenarioWriter.text(generator.scenario(generator.draw(draws), i)))
                     .contains("max.poll.records: '50'");
         }
     }
@@ -191,10 +190,7 @@ class EpisodeGeneratorTest {
                 List.of(new FeatureChoice(shortLog, Set.of()), new FeatureChoice(Set.of(), shortLog))) {
             EpisodeGenerator generator = generator(Runtimes.named("simulation"), choice);
 
-            assertThat(generator
-                            .scenario(generator.draw(1, draws), "t", 1)
-                            .limits()
-                            .allowMissingEvidence())
+            assertThat(generator.scenario(generator.draw(draws), 1).limits().allowMissingEvidence())
                     .isEqualTo(choice.excluded().isEmpty());
         }
     }
@@ -204,7 +200,7 @@ class EpisodeGeneratorTest {
         FeatureChoice choice = new FeatureChoice(Set.of("short-metadata-log", "broker-outage"), Set.of());
         EpisodeGenerator generator = generator(Runtimes.named("simulation"), choice);
         for (int i = 1; i <= 10; i++) {
-            assertThat(generator.draw(i, draws).faults())
+            assertThat(generator.draw(draws).faults())
                     .extracting(PlannedFault::template)
                     .contains("broker-outage")
                     .doesNotContain("snapshot-after-lag");
@@ -216,7 +212,7 @@ class EpisodeGeneratorTest {
         FeatureChoice choice = new FeatureChoice(Set.of("short-transactions", "stop"), Set.of("small-isr", "end-txn"));
         EpisodeGenerator generator = generator(Runtimes.named("process"), choice);
         for (int i = 1; i <= 100; i++) {
-            EpisodePlan plan = generator.draw(i, draws);
+            EpisodePlan plan = generator.draw(draws);
             assertThat(plan.features().names())
                     .contains("txn", "short-transactions")
                     .doesNotContain("small-isr");
@@ -250,21 +246,9 @@ class EpisodeGeneratorTest {
         EpisodeGenerator generator =
                 generator(Runtimes.named("simulation"), new FeatureChoice(Set.of("power-loss", "kill-two"), Set.of()));
         for (int i = 1; i <= 10; i++) {
-            assertThat(generator.draw(i, draws).faults())
+            assertThat(generator.draw(draws).faults())
                     .map(PlannedFault::template)
                     .contains("power-loss", "kill-two");
-        }
-    }
-
-    @Test
-    void consecutiveEpisodesOnProcessesCanShareACluster() {
-        for (int block = 0; block < 10; block++) {
-            int first = block * ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER + 1;
-            assertThat(IntStream.range(first, first + ReusedClusterExecutor.MAX_EPISODES_PER_CLUSTER)
-                            .mapToObj(i -> GENERATOR.draw(i, draws))
-                            .map(plan -> GENERATOR.scenario(plan, "t", 1).cluster())
-                            .distinct())
-                    .hasSize(1);
         }
     }
 
@@ -272,9 +256,9 @@ class EpisodeGeneratorTest {
     void faultsThatNeedASpecialClusterAreDrawnIfTheyAreGiven() {
         EpisodeGenerator generator = generator(
                 "disk-full: $A", "clock-skew: {nodes: $A, by: <-10m|2s>}", "upgrade: {nodes: [$A], to: 'kafka:4.3.1'}");
-        assertThat(Stream.generate(() -> generator.draw(1, draws))
+        assertThat(Stream.generate(() -> generator.draw(draws))
                         .limit(50)
-                        .flatMap(plan -> generator.scenario(plan, "t", 1).faults().stream())
+                        .flatMap(plan -> generator.scenario(plan, 1).faults().stream())
                         .map(fault -> fault.fault().name()))
                 .contains("disk-full", "clock-skew", "upgrade", "kill");
     }
@@ -294,7 +278,7 @@ class EpisodeGeneratorTest {
                 "kafka", Map.of("min.insync.replicas", "1"), Runtimes.named("simulation"), FeatureChoice.RANDOM);
         Set<String> warnings = new TreeSet<>();
         for (int i = 1; i <= 500; i++) {
-            Scenario scenario = generator.scenario(generator.draw(40 * i, draws), "t", i);
+            Scenario scenario = generator.scenario(generator.draw(draws), i);
             warnings.addAll(RequestComparison.beforeStart(
                     ScheduleFile.replaySettings(Map.of(), scenario, "name: s", Path.of(""))));
         }

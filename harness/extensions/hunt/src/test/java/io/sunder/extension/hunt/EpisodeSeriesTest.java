@@ -13,16 +13,15 @@ import org.junit.jupiter.api.io.TempDir;
 class EpisodeSeriesTest {
     @Test
     void bothRuntimesGetTheSameLoadsAndFaults(@TempDir Path directory) {
-        try (EpisodeSeries processes = series(Runtimes.named("process"), directory);
-                EpisodeSeries simulation = series(Runtimes.named("simulation"), directory)) {
-            for (int episode = 1; episode <= 30; episode++) {
-                Scenario real = processes.scenario(episode);
-                Scenario simulated = simulation.scenario(episode);
+        EpisodeSeries processes = series(Runtimes.named("process"), directory);
+        EpisodeSeries simulation = series(Runtimes.named("simulation"), directory);
+        for (int episode = 1; episode <= 30; episode++) {
+            Scenario real = processes.scenario(episode);
+            Scenario simulated = simulation.scenario(episode);
 
-                assertThat(simulated.faults()).isNotEmpty().isEqualTo(real.faults());
-                assertThat(simulated.workload()).isEqualTo(real.workload());
-                assertThat(simulated.topics()).isEqualTo(real.topics());
-            }
+            assertThat(simulated.faults()).isNotEmpty().isEqualTo(real.faults());
+            assertThat(simulated.workload()).isEqualTo(real.workload());
+            assertThat(simulated.topics()).isEqualTo(real.topics());
         }
     }
 

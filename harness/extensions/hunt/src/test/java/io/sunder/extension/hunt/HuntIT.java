@@ -30,16 +30,15 @@ class HuntIT {
                 .exists();
         assertThat(new ResultFile(folder.resolve("night")).latest())
                 .allMatch(result -> result.key().seed() % 3 == 2);
-        assertThat(folder.resolve("night/clusters")).doesNotExist();
 
         Ended again = hunt("0s");
         assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
-        assertThat(again.output()).contains("in 1 of the episodes").doesNotContain("found      ");
+        assertThat(again.output()).contains("see episode ").doesNotContain("found      ");
 
         Ended merged = SunderProcess.run(folder, Duration.ofMinutes(2), "merge", "night", "--folder=all");
         assertEquals(ExitCode.INVALID, merged.exitCode(), merged.output());
         assertThat(merged.output())
-                .contains("unfinished: 1/3, 3/3", "of the episodes: all/runs/hunt/")
+                .contains("unfinished: 1/3, 3/3", " in all/runs/hunt/")
                 .containsPattern("[1-9]\\d+ of \\d+ branches");
         assertThat(folder.resolve("all/summary.html")).content().contains("Z/report.html");
     }

@@ -19,6 +19,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
@@ -163,6 +164,12 @@ class ReferenceCampaignTest {
         return executed.stream().filter(run -> run.target().equals(RELEASE)).count();
     }
 
+    private static Stream<ViolationGroup> regressions(CampaignReport report) {
+        return report.results().stream()
+                .map(RunSummary::findings)
+                .flatMap(found -> found.groups().stream().filter(group -> found.is(ReferenceAnswer.REGRESSION, group)));
+    }
+
     private static void expect(CampaignReport report, Result outcome, String... lines) {
         String text = report.decision().firstLine() + "\n"
                 + String.join("\n", report.findings().lines());
@@ -176,7 +183,8 @@ class ReferenceCampaignTest {
         expect(
                 run(always(in("orders-0", LOST_WRITE, 7)), always(in("orders-1", VANISHED_READ, 5))),
                 Result.PASSED,
-                "pre-existing  lost-write in orders: 6 of 6 on your build (7 lost-write), 6 of 6 on kafka:4.3.1 (5 lost-write)");
+                "pre-existing  lost-write",
+                "6 of 6 on your build (7 lost-write), 6 of 6 on kafka:4.3.1 (5 lost-write)");
         assertThat(directory.resolve("results/runs/a").toFile().list()).hasSize(2);
         assertThat(executed).as("both seeds share one comparison").hasSize(2 + 2 * 6);
     }
@@ -185,7 +193,7 @@ class ReferenceCampaignTest {
     void aRegressionInEveryRunIsNamedOnceAfterTwelveRunsOfWhichTheFirstHasItsSeed() throws Exception {
         CampaignReport report = run(always(LOST_WRITE, DUPLICATE, PREMATURE_COMMIT), VALID);
 
-        expect(report, Result.FAILED, "FAILED  a seed 1 shows a regression: premature-commit in orders");
+        expect(report, Result.FAILED, "FAILED  a seed 1 shows a regression: premature-commit");
         assertThat(report.results().get(0).findings().attributions()).hasSize(1);
         assertThat(executed).hasSize(1 + 12);
         assertThat(executed.get(1)).extracting(Scenario::target, Scenario::seed).containsExactly(RELEASE, 1L);
@@ -207,27 +215,28 @@ class ReferenceCampaignTest {
     @Test
     void theSameAnomalyAfterAnotherFaultyStepOrNoneIsARegression() throws Exception {
         Behaviour old = always(LOST_WRITE, UNSAFE_TRUNCATION);
-        expect(run(always(LOST_WRITE, PREMATURE_COMMIT), old), Result.FAILED, "regression: premature-commit in orders");
+        expect(run(always(LOST_WRITE, PREMATURE_COMMIT), old), Result.FAILED, "regression: premature-commit");
         folder = "other";
-        expect(run(always(LOST_WRITE), old), Result.FAILED, "regression: lost-write in orders");
+        expect(run(always(LOST_WRITE), old), Result.FAILED, "regression: lost-write");
     }
 
     @Test
-    void theFaultyStepOfOnePartitionDoesNotExplainTheLossInAnother() throws Exception {
+    void theFaultyStepOfOnePartitionDoesNotExcuseTheLossInAnother() throws Exception {
         ViolationGroup both = in("orders-0", LOST_WRITE, 1).withCounts(Map.of("orders-0", 1L, "orders-1", 1L));
-        expect(
-                run(always(both, in("orders-0", PREMATURE_COMMIT, 1)), always(LOST_WRITE, PREMATURE_COMMIT)),
-                Result.FAILED,
-                "regression: lost-write in orders");
+        CampaignReport report =
+                run(always(both, in("orders-0", PREMATURE_COMMIT, 1)), always(LOST_WRITE, PREMATURE_COMMIT));
+
+        expect(report, Result.FAILED);
+        assertThat(regressions(report)).containsExactly(in("orders-1", LOST_WRITE, 1));
     }
 
     @Test
     void aLossInAnotherTopicIsARegression() throws Exception {
         ViolationGroup old = in("metrics-0", LOST_WRITE, 3);
-        expect(
-                run(always(old.withCounts(Map.of("metrics-0", 3L, "payments-0", 3L))), always(old)),
-                Result.FAILED,
-                "regression: lost-write in payments");
+        CampaignReport report = run(always(old.withCounts(Map.of("metrics-0", 3L, "payments-0", 3L))), always(old));
+
+        expect(report, Result.FAILED);
+        assertThat(regressions(report)).containsExactly(in("payments-0", LOST_WRITE, 3));
     }
 
     @Test
@@ -235,7 +244,7 @@ class ReferenceCampaignTest {
         ViolationGroup forbidden = in("orders-0", LOST_WRITE, 3);
         ViolationGroup allowed =
                 new ViolationGroup(new Signature(LOST_WRITE, Set.of(Fact.ALLOWED_BY_SETTINGS)), forbidden.counts());
-        expect(run(always(allowed, forbidden), always(allowed)), Result.FAILED, "regression: lost-write in orders");
+        expect(run(always(allowed, forbidden), always(allowed)), Result.FAILED, "regression: lost-write");
     }
 
     @Test
@@ -261,7 +270,7 @@ class ReferenceCampaignTest {
         CampaignReport report =
                 run(run -> run.seed() == 1 ? List.of(old) : List.of(old, in("orders-1", LOST_WRITE, 1)), always(old));
 
-        expect(report, Result.FAILED, "regression: lost-write in orders");
+        expect(report, Result.FAILED, "regression: lost-write");
         assertThat(report.results()).hasSize(2);
         assertThat(Path.of(report.unexpected().get(0).runPath())).exists();
     }
@@ -293,7 +302,7 @@ class ReferenceCampaignTest {
 
         scenarios = own;
         folder = "next";
-        expect(run(VALID, VALID), Result.PENDING, "lost-write in orders");
+        expect(run(VALID, VALID), Result.PENDING, "lost-write");
     }
 
     @Test
@@ -318,7 +327,7 @@ class ReferenceCampaignTest {
         folder = "other";
         scenarios =
                 Stream.of("b", "c", "d", "e", "f").map(name -> "name: " + name).toList();
-        expect(run(every(7, always(LOST_WRITE)), VALID), Result.FAILED, "in all its scenarios");
+        expect(run(every(7, always(LOST_WRITE)), VALID), Result.FAILED, "9 of 84 on your build");
     }
 
     @Test
@@ -341,7 +350,7 @@ class ReferenceCampaignTest {
 
         seeds = "2";
         folder = "next";
-        expect(run(once, rare), Result.PASSED, "pre-existing  lost-write in orders");
+        expect(run(once, rare), Result.PASSED, "pre-existing  lost-write");
         assertThat(executed).doesNotContainAnyElementsOf(first);
     }
 
@@ -402,10 +411,22 @@ class ReferenceCampaignTest {
     }
 
     @Test
-    void comparisonsTakeAQuarterOfTheBudgetUntilARegressionIsLikely() throws Exception {
-        budget = RUN_TIME.multipliedBy(4 * 6);
+    void comparisonsTakeLessThanAThirdOfTheBudgetWhileTheCampaignHasRunsLeft() throws Exception {
+        budget = RUN_TIME.multipliedBy(30);
+        seeds = "1..100";
+        run(always(LOST_WRITE), VALID);
+
+        long own = executed.stream()
+                .filter(run -> run.seed() < 1_000 && !run.target().equals(RELEASE))
+                .count();
+        assertThat(own).isBetween(20L, 25L);
+    }
+
+    @Test
+    void comparisonsGetTheTimeThatTheCampaignLeavesButNoMore() throws Exception {
+        budget = RUN_TIME.multipliedBy(24);
         expect(run(every(1_000, always(LOST_WRITE)), VALID), Result.PENDING);
-        assertThat(executed).hasSize(1 + 6);
+        assertThat(executed.size()).isEqualTo(24);
 
         folder = "other";
         scenarios = List.of("name: b");
@@ -418,7 +439,7 @@ class ReferenceCampaignTest {
                 run(every(1_000, always(ofKnownBug())), VALID),
                 Result.PASSED,
                 "only presumed",
-                "presumed   cause of " + KNOWN_BUG);
+                "presumed   " + KNOWN_BUG);
         assertThat(executed).hasSize(1 + 2);
     }
 
@@ -443,7 +464,7 @@ class ReferenceCampaignTest {
         expect(
                 run(always(ofKnownBug()), onlyFreshSeeds(every(20, always(ofKnownBug())))),
                 Result.FAILED,
-                "regression: cause of " + KNOWN_BUG);
+                "regression: " + KNOWN_BUG);
     }
 
     @Test

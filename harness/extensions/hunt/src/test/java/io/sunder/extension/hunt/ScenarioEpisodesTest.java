@@ -7,15 +7,15 @@ import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.extension.hunt.template.ScenarioTemplates;
 import io.sunder.extension.simulation.fault.PreemptFault;
 import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.fault.PossibleEffects;
 import io.sunder.harness.fault.nemesis.FaultSpec;
-import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.Validation;
-import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.runner.OngoingRuns;
@@ -23,8 +23,6 @@ import io.sunder.harness.runtime.ClusterRuntime;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.histories.check.HistoryCheck.CheckedHistory;
-import io.sunder.workloads.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,8 +78,7 @@ class ScenarioEpisodesTest {
     private List<Scenario> episodes(String text) {
         Episodes episodes = Episodes.of(settings(text));
         return IntStream.rangeClosed(1, 40)
-                .mapToObj(number -> episodes.scenario(
-                        episodes.draw(number, new RandomDraws(Clock.system().random(1, number))), "unused", number))
+                .mapToObj(number -> episodes.scenario(episodes.plan(1, number), number))
                 .toList();
     }
 
@@ -119,7 +115,7 @@ class ScenarioEpisodesTest {
             assertThat(episode.faults()).isNotEmpty();
             String file = ScenarioWriter.text(episode);
             assertThat(ScenarioWriter.text(ScenarioFile.parse("episode", file))).isEqualTo(file);
-            Validation.require(settings.episode(episode, List.of()));
+            Validation.require(settings.episode(episode));
         }
         assertThat(episodes.stream().map(Scenario::faults)).doesNotHaveDuplicates();
     }
@@ -196,34 +192,17 @@ class ScenarioEpisodesTest {
     @Test
     void anApplicationThatDoesNotStartEndsTheHuntAndCanBeCorrected() throws IOException {
         ScenarioException exited = new ScenarioException("copy", "instance 1 exited");
+        RunExecutor failing = (planned, created) -> {
+            throw exited;
+        };
         try (Hunt hunt = Hunt.open(settings(COPY), new OngoingRuns(), Console.silent())) {
-            assertThatThrownBy(() -> hunt.run(() -> new FailingStart(exited))).isSameAs(exited);
+            ParallelRunner runner = new ParallelRunner(new OngoingRuns(), failing, System::nanoTime);
+            assertThatThrownBy(() -> hunt.run(runner, failing, () -> false)).isSameAs(exited);
         }
-        assertThat(HuntState.read(folder).orElseThrow().episodes()).isEqualTo(1);
+        assertThat(new ResultFile(folder).read()).isEmpty();
 
         Hunt.open(settings(COPY.replace("./copy", "./corrected")), new OngoingRuns(), Console.silent())
                 .close();
-    }
-
-    private record FailingStart(ScenarioException error) implements EpisodeExecutor {
-        @Override
-        public CheckedHistory execute(RunSettings episode, RunDirectory directory, Supplier<Optional<Scenario>> next) {
-            throw error;
-        }
-
-        @Override
-        public Path coverageDirectory() {
-            throw error;
-        }
-
-        @Override
-        public void dumpViolated(RunDirectory directory) {}
-
-        @Override
-        public void saveEvidence(RunDirectory directory, boolean complete) {}
-
-        @Override
-        public void close() {}
     }
 
     @Test

@@ -16,9 +16,12 @@ import com.sun.jdi.event.EventSet;
 import com.sun.jdi.request.ClassPrepareRequest;
 import io.sunder.extension.application.LedgerApplication;
 import io.sunder.extension.application.LedgerScenario;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.decision.Result;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -85,7 +88,12 @@ class SimulatedApplicationIT {
                 "--folder=hunt");
         assertThat(hunt.output()).contains("found      duplicate-result").doesNotContain("DIVERGED");
 
-        Ended shrunk = SunderProcess.run(folder, LIMIT, "shrink", "hunt/runs/latest");
+        RunSummary found = new ResultFile(folder.resolve("hunt"))
+                .latest().stream()
+                        .filter(result -> result.result() == Result.FAILED)
+                        .findFirst()
+                        .orElseThrow();
+        Ended shrunk = SunderProcess.run(folder, LIMIT, "shrink", found.runPath());
         assertThat(shrunk.output())
                 .containsPattern("(?s)original +\\d+ faults;.*\nshrunk +\\w+ [\\w.]+; .*exact: the same");
     }

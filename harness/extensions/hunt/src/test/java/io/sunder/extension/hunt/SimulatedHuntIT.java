@@ -5,12 +5,21 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.extension.hunt.feature.FeatureChoice;
 import io.sunder.harness.broker.BuiltInBroker;
+import io.sunder.harness.campaign.Campaign;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.SavedRun;
+import io.sunder.harness.campaign.summary.CampaignReport;
+import io.sunder.harness.decision.Result;
+import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.io.console.Console;
+import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.run.plan.ScheduleFile;
 import io.sunder.harness.runner.OngoingRuns;
 import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
@@ -41,6 +50,20 @@ class SimulatedHuntIT {
     private static final long SEED = 1;
     private static final int MAX_EPISODES = 10;
 
+    /** The only replica loses its disk. The pause has no part in the loss. */
+    private static final String LOSSY = """
+            name: lossy
+            target: target-broker
+            brokers: 1
+            topics: [{name: orders, partitions: 1, replication-factor: 1}]
+            workload: {name: log, rate: 50}
+            require: [durability]
+            time-limit: 8s
+            faults:
+              - {id: pause, at: 1s, pause: 1, for: 200ms}
+              - {id: wipe, at: 3s, wipe: 1, restart-after: 1s}
+            """;
+
     @TempDir
     private Path folder;
 
@@ -52,8 +75,8 @@ class SimulatedHuntIT {
 
         SavedRun episode = SavedRun.open(finding.toString(), folder);
         Scenario original = episode.scenario(false);
-        String text = Files.readString(finding.resolve(Hunt.SHRUNK));
-        Scenario shrunk = ScenarioFile.parse(Hunt.SHRUNK, text);
+        String text = Files.readString(RunDirectory.of(finding).shrunk());
+        Scenario shrunk = ScenarioFile.parse("shrunk", text);
         assertThat(shrunk.faults()).as(text).hasSizeLessThan(original.faults().size());
         assertThat(shrunk.partitions())
                 .as(text)
@@ -65,6 +88,34 @@ class SimulatedHuntIT {
         RunSummary again = runner.sample(episode.plan(shrunk, folder.resolve("again")), runner.executor())
                 .orElseThrow();
         assertThat(again.violations()).containsKey(AnomalyKind.LOST_WRITE.json());
+    }
+
+    @Test
+    void aFailingCampaignLeavesAShrunkScenario() throws IOException, InterruptedException {
+        assumeTrue(SimulatorJdk.find().isPresent(), SimulatorJdk::advice);
+        Path file = Files.writeString(folder.resolve("lossy.yaml"), LOSSY);
+        OngoingRuns runs = new OngoingRuns();
+        ResultListener stopBeforeRealNodes = new ResultListener() {
+            @Override
+            public void completed(PlannedRun planned, RunSummary result) {}
+
+            @Override
+            public void followedUp(RunSummary result, String remark) {
+                runs.stop();
+            }
+        };
+
+        CampaignReport report = new Campaign(List.of(file.toString()), folder.resolve("campaign"))
+                .configure((source, text, store) -> ScheduleFile.replaySettings(
+                        Map.of("runtime", "simulation"), ScenarioFile.parse(source, text), text, store))
+                // The clock stands still, so that a slow machine has time to shrink.
+                .run(new ParallelRunner(runs, RunExecutor.freshClusters(runs), () -> 0), stopBeforeRealNodes);
+
+        assertThat(report.decision().result()).isEqualTo(Result.FAILED);
+        Path shrunk = report.results().get(0).directory().orElseThrow().shrunk();
+        assertThat(ScenarioFile.parse("shrunk", Files.readString(shrunk)).faults())
+                .map(FaultSpec::id)
+                .containsExactly("wipe");
     }
 
     /** Returns the directory of the first finding. Ends the hunt before it confirms that finding on processes. */
@@ -95,7 +146,7 @@ class SimulatedHuntIT {
     private static Optional<Path> shrunkRun(List<RunSummary> results) {
         return results.stream()
                 .map(result -> Path.of(result.runPath()))
-                .filter(run -> Files.exists(run.resolve(Hunt.SHRUNK)))
+                .filter(run -> Files.exists(RunDirectory.of(run).shrunk()))
                 .findFirst();
     }
 }

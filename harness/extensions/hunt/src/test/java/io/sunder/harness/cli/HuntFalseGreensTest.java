@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.ShardFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,10 +27,6 @@ class HuntFalseGreensTest {
     @TempDir
     Path directory;
 
-    private void write(String name, String text) throws IOException {
-        Files.writeString(directory.resolve(name), text);
-    }
-
     private Invocation sunder(String line) {
         return Invocation.of(directory, line);
     }
@@ -38,66 +36,79 @@ class HuntFalseGreensTest {
                 .forEach(seed -> new ResultFile(directory.resolve(folder)).add(Results.valid(scenario, seed)));
     }
 
-    private void hunted(int episodes, int vacuous, String findings) throws IOException {
+    /** Starts the directory of a hunt that has ended with this many lines in its journal. */
+    private void hunted(int lines) {
         sunder(HUNT).expect(ExitCode.UNKNOWN);
-        write("h/hunt.json", """
-                {"episodes":%d,"seconds":60,"lastNewSeconds":1,"vacuous":%d,"findings":{%s},"untested":[]}
-                """.formatted(episodes, vacuous, findings));
+        Path hunt = directory.resolve("h");
+        ShardFile.read(hunt).orElseThrow().asEnded(lines).write(hunt);
+    }
+
+    /** Adds an episode whose cluster did not recover. */
+    private void stall(long episode, String error) {
+        new ResultFile(directory.resolve("h")).add(Results.stalled("hunt", episode, true, error));
     }
 
     @Test
-    void aMergedHuntNeedsEveryResultThatItsStateCounts() throws IOException {
-        hunted(3, 0, "");
+    void aMergedHuntNeedsEveryResultThatItHadWhenItEnded() throws IOException {
+        hunted(3);
         pass("h", "hunt", 1, 2);
-        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "counts 3 results, but results.jsonl has 2");
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
         assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"1\"", "completeness");
 
         pass("h", "hunt", 3);
         sunder("merge ~h --folder ~m").expect(ExitCode.VALID);
-        Files.delete(directory.resolve("h/hunt.json"));
-        sunder("merge ~h --folder ~m").expect(ExitCode.HARNESS, "hunt.json is missing");
+        Files.delete(directory.resolve("h/results.jsonl"));
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
     }
 
     @Test
     void aFindingWhoseResultIsTruncatedDoesNotPass() throws IOException {
-        hunted(2, 0, "\"duplicate\":[2]");
+        hunted(2);
         pass("h", "hunt", 1);
         Files.writeString(
                 directory.resolve("h/results.jsonl"), "{\"scenario\":\"hunt\",\"se", StandardOpenOption.APPEND);
-        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 2 found duplicate, but its result is missing");
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "unfinished: 1/1");
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 2"})
     void aHuntNeedsAVerdictInNineTenthsOfItsEpisodes(int vacuous, int exitCode) throws IOException {
-        hunted(9 + vacuous, vacuous, "");
+        hunted(9 + vacuous);
+        for (int i = 1; i <= vacuous; i++) {
+            new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 9 + i, Status.UNKNOWN));
+        }
         pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
         sunder("merge ~h --folder ~m").expect(exitCode);
     }
 
     @Test
     void anEpisodeWithoutAVerdictCountsOnlyIfItsClusterDidNotRecover() throws IOException {
-        hunted(10, 0, "");
+        hunted(10);
         pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
         new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 10, Status.UNKNOWN));
         sunder("merge ~h --folder ~m").expect(ExitCode.VALID, "9 of 10 episodes");
         assertThat(directory.resolve("m/junit.xml")).content().contains("errors=\"0\"");
 
-        hunted(10, 0, "\"no-recovery\":[10]");
+        stall(10, "OddException");
         sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "episode 10 found no-recovery");
     }
 
     @Test
     void aHuntDoesNotPassOnTheEpisodesOfEarlierCalls() throws IOException {
-        hunted(1, 0, "");
+        hunted(1);
         pass("h", "hunt", 1);
         sunder(HUNT).expect(ExitCode.UNKNOWN, "0 of the 0 episodes of this call");
     }
 
     @Test
-    void textFromAFileDoesNotBecomeAWorkflowCommand() throws IOException {
-        hunted(1, 0, "\"::error::a\":[1], \"b\\n  ::stop-commands::c\":[1], \"d ##[error]e\":[1]");
-        pass("h", "hunt", 1);
+    void textFromAFileDoesNotBecomeAWorkflowCommand() {
+        hunted(3);
+        List<String> texts = List.of("::error::a", "b\n  ::stop-commands::c", "d ##[error]e");
+        Path hunt = directory.resolve("h");
+        ShardFile file = ShardFile.read(hunt).orElseThrow();
+        new ShardFile(file.shard(), file.plan(), file.hunted(), texts, file.ended()).write(hunt);
+        texts.forEach(text -> stall(texts.indexOf(text) + 1L, text));
+
         assertThat(sunder("merge ~h --folder ~m").output().lines())
                 .anyMatch(line -> line.contains("stop-commands"))
                 .noneMatch(line -> line.strip().startsWith("::") || line.contains("##["));

@@ -31,7 +31,7 @@ class MergedHuntTest {
 
         // Simulates a shard that was killed.
         Path shard = folder.resolve("2/shard.json");
-        Files.writeString(shard, Files.readString(shard).replace("\"ended\":true", "\"ended\":false"));
+        Files.writeString(shard, Files.readString(shard).replace("\"ended\":0", "\"ended\":null"));
         assertEquals(ExitCode.UNKNOWN, sunder("merge ~1 ~2 --folder ~all"));
     }
 }

@@ -66,8 +66,7 @@ class BaselineCommandTest {
         night(new SyntheticRun(SyntheticRun.KAFKA_15591));
 
         sunder(CAMPAIGN).expect(ExitCode.INVALID, "matches KAFKA-15591; '--baseline kafka' accepts it");
-        sunder(CAMPAIGN + " --baseline kafka")
-                .expect(ExitCode.VALID, "known      matches KAFKA-15591: duplicate 2, in 2 runs");
+        sunder(CAMPAIGN + " --baseline kafka").expect(ExitCode.VALID, "known      matches KAFKA-15591 in 2 runs");
         assertThat(folder.resolve("night/results.jsonl")).content().contains("\"status\":\"invalid\"", "KAFKA-15591");
         assertThat(folder.resolve("night/junit.xml")).content().contains("failures=\"0\"", "matches KAFKA-15591");
         sunder("merge ~night --folder ~all --baseline kafka").expect(ExitCode.VALID, "matches KAFKA-15591");
@@ -81,10 +80,10 @@ class BaselineCommandTest {
         night(new SyntheticRun(SyntheticRun.KNOWN_AND_NEW));
 
         sunder("merge ~night --folder ~all --baseline kafka")
-                .expect(ExitCode.INVALID, "new        duplicate 1, in 1 run (quickstart seed 2); no facts");
+                .expect(ExitCode.INVALID, "new        duplicate in 1 run", "quickstart seed 2");
         assertThat(folder.resolve("all/summary.html"))
                 .content()
-                .containsSubsequence("New findings", "duplicate 1", "Known findings", "matches KAFKA-15591")
+                .containsSubsequence("New findings", "duplicate in 1 run", "Known findings", "matches KAFKA-15591")
                 .doesNotContain("No longer seen");
         assertThat(folder.resolve("all/junit.xml"))
                 .content()
@@ -97,7 +96,8 @@ class BaselineCommandTest {
         assertThat(folder.resolve("known.yaml")).hasContent(written);
         sunder("baseline show ~run2 --baseline ~known.yaml")
                 .expect(ExitCode.VALID, "matches OURS-1", "matches KAFKA-15591");
-        sunder("merge ~night --folder ~all --baseline ~known.yaml").expect(ExitCode.INVALID, "new        duplicate 1");
+        sunder("merge ~night --folder ~all --baseline ~known.yaml")
+                .expect(ExitCode.INVALID, "new        duplicate in 1 run");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.sunder.harness.campaign.triage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunFindings.Stage;
+import io.sunder.harness.campaign.runs.RunFindings.Triaged;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Which runs are shrunk, and in which order. */
+class FollowUpsTest {
+    private static RunSummary kept(RunSummary result, double seconds) {
+        long seed = result.key().seed();
+        return result.withSeconds(seconds)
+                .withRunPath("runs/" + seed)
+                .withOrigin(new Origin(result.key().scenario(), 0, seed, seed));
+    }
+
+    private static RunSummary failed(String scenario, long seed, AnomalyKind anomaly, double seconds) {
+        return kept(Results.found(scenario, seed, Results.violation(anomaly, "topic" + seed + "-0")), seconds);
+    }
+
+    private static List<Long> chosen(RunSummary... results) {
+        return FollowUps.representatives(List.of(results)).stream()
+                .map(result -> result.key().seed())
+                .toList();
+    }
+
+    @Test
+    void eachCauseHasItsFastestRunAndFrequentViolationsComeFirst() {
+        assertThat(chosen(
+                        kept(Results.stalled("s", 1, true, "OddException"), 1),
+                        kept(Results.stalled("s", 2, true, "OddException"), 2),
+                        kept(Results.stalled("s", 3, true, "OddException"), 3),
+                        failed("s", 4, AnomalyKind.DUPLICATE, 1),
+                        failed("s", 5, AnomalyKind.LOST_WRITE, 9),
+                        failed("s", 6, AnomalyKind.LOST_WRITE, 8)))
+                .containsExactly(6L, 4L, 1L);
+    }
+
+    @Test
+    void aFasterRunDoesNotReplaceOneThatWasShrunk() {
+        RunSummary slow = failed("s", 1, AnomalyKind.DUPLICATE, 9);
+        RunSummary shrunk = slow.withFindings(slow.findings().withTriaged(Triaged.NONE.reached(Stage.SHRUNK, 60)));
+
+        assertThat(chosen(failed("s", 2, AnomalyKind.DUPLICATE, 1), shrunk)).containsExactly(1L);
+    }
+
+    @Test
+    void eachScenarioHasItsOwnRun() {
+        assertThat(chosen(failed("a", 1, AnomalyKind.DUPLICATE, 1), failed("b", 2, AnomalyKind.DUPLICATE, 1)))
+                .containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aRunIsNotShrunkIfItPassedIsPendingNeverStartedOrWasDeleted() {
+        RunSummary failed = failed("s", 1, AnomalyKind.DUPLICATE, 1);
+        Triaged pending = new Triaged(
+                Map.of(
+                        failed.findings().groups().get(0),
+                        new FindingAttribution(ReferenceAnswer.PENDING, "duplicate", "")),
+                0,
+                0,
+                Stage.FOUND);
+
+        assertThat(chosen(
+                        failed.withFindings(failed.findings().withTriaged(pending)),
+                        failed.withRunPath(""),
+                        kept(Results.valid("s", 2), 1),
+                        kept(Results.stalled("s", 3, false, "OddException"), 1)))
+                .isEmpty();
+    }
+}
