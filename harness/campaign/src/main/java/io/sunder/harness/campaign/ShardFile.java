@@ -25,6 +25,9 @@ public record ShardFile(
         if (hunted.isEmpty() && plan.entries().isEmpty()) {
             throw new IllegalArgumentException("a campaign has at least one run");
         }
+        if (ended.orElse(0) < 0) {
+            throw new IllegalArgumentException("a journal cannot have " + ended.getAsInt() + " lines");
+        }
     }
 
     /** Returns the part of the plan that is assigned to this shard. */

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged state file of a hunt results in an error that names it: never a crash, a hang or a pass. */
@@ -23,28 +22,23 @@ class DamagedHuntTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"hunt.json", "coverage.exec"})
+    @ValueSource(strings = {"shard.json", "results.jsonl", "coverage.exec"})
     void aFileOfTheWrongShapeIsNamed(String name) throws IOException {
         Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
         DamagedFiles.expectWrongShapesAreNamed(directory, name, MERGE);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":[]}}
-            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":[null]}}
-            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":0,"findings":{"duplicate":null}}
-            {"episodes":1,"seconds":1,"lastNewSeconds":1,"vacuous":-9,"findings":{}}
-            ''
-            """)
-    void aStateWithImpossibleContentIsNamed(String content) throws IOException {
+    @ValueSource(strings = {"-9", "true", "[0]"})
+    void anImpossibleNumberOfLinesIsNamed(String lines) throws IOException {
         Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
-        Files.writeString(directory.resolve("w/hunt.json"), content);
-        DamagedFiles.expectError(directory, MERGE, "hunt.json");
+        Path shard = directory.resolve("w/shard.json");
+        Files.writeString(shard, Files.readString(shard).replace("\"ended\":0", "\"ended\":" + lines));
+        DamagedFiles.expectError(directory, MERGE, "shard.json");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lock", "hunt.json", "shard.json", "job.json", "results.jsonl", "coverage.exec"})
+    @ValueSource(strings = {"lock", "shard.json", "job.json", "results.jsonl", "coverage.exec"})
     void aNamedPipeIsNotOpened(String name) throws IOException, InterruptedException {
         Invocation.of(directory, HUNT).expect(ExitCode.UNKNOWN);
         DamagedFiles.expectPipeIsNotOpened(directory, name, HUNT);
