@@ -8,8 +8,10 @@ import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,7 +57,7 @@ public record FindingCause(String name) {
     /** Returns the cause of a group of a run. A stall without another cause is told apart by its error. */
     public static FindingCause of(ViolationGroup group, RunSummary run) {
         Signature origin = origin(group, run.findings().groups());
-        boolean stall = !origin.hasCause() && !origin.anomaly().isInvariant() && isStall(origin);
+        boolean stall = !explainsItself(origin) && !origin.anomaly().isInvariant() && isStall(origin);
         return new FindingCause(nameOf(origin) + (stall ? with(run.liveness().error()) : ""));
     }
 
@@ -68,7 +70,7 @@ public record FindingCause(String name) {
      */
     public static Signature origin(ViolationGroup group, List<ViolationGroup> candidates) {
         Signature own = group.signature();
-        if (own.hasCause()) {
+        if (explainsItself(own)) {
             return own;
         }
         // A known bug explains only what its recognizer covers, and a permitted loss explains no forbidden one.
@@ -79,12 +81,19 @@ public record FindingCause(String name) {
         return Stream.<Predicate<ViolationGroup>>of(
                         other -> other.signature().anomaly().isInvariant(),
                         other -> isStall(own) && other.signature().error().isPresent(),
-                        other -> !other.signature().hasCause()
+                        other -> !explainsItself(other.signature())
                                 && !Collections.disjoint(other.partitions(), group.partitions()))
                 .flatMap(explains -> related.stream().filter(explains))
                 .findFirst()
                 .orElse(group)
                 .signature();
+    }
+
+    /** That the settings allow a violation does not say what has caused it. */
+    private static boolean explainsItself(Signature signature) {
+        Set<Fact> facts = new HashSet<>(signature.facts());
+        facts.remove(Fact.ALLOWED_BY_SETTINGS);
+        return signature.with(signature.anomaly(), facts).hasCause();
     }
 
     private static boolean isStall(Signature signature) {

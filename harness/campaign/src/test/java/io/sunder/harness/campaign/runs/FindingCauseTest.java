@@ -3,6 +3,7 @@ package io.sunder.harness.campaign.runs;
 import static io.sunder.harness.campaign.runs.Results.violation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -120,6 +121,20 @@ class FindingCauseTest {
 
         assertThat(causes(loss, commit, truncation)).map(FindingCause::name).containsExactly("premature-commit");
         assertThat(causes(loss, truncation, commit)).map(FindingCause::name).containsExactly("unsafe-truncation");
+    }
+
+    private static ViolationGroup allowed(AnomalyKind anomaly) {
+        return new ViolationGroup(new Signature(anomaly, Set.of(Fact.ALLOWED_BY_SETTINGS)), Map.of("orders-0", 1L));
+    }
+
+    @Test
+    void anAllowedLossExplainsItsAllowedConsequencesButNoForbiddenOnes() {
+        ViolationGroup loss = allowed(AnomalyKind.VANISHED_READ);
+
+        assertThat(causes(loss, allowed(AnomalyKind.NONMONOTONIC_POLL), allowed(AnomalyKind.COMMITTED_TRUNCATION)))
+                .isEqualTo(causes(loss));
+        assertThat(causes(loss, violation(AnomalyKind.NONMONOTONIC_POLL, "orders-0")))
+                .hasSize(2);
     }
 
     @Test
