@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the disk usage of a campaign or hunt. Runs that ended as expected are deleted, except for the first few with known
- * findings, and for one per scenario with an allowed loss, and one with allowed duplicates only. Of the other runs,
- * including those whose findings a reference may have too, the first few per scenario, status and causes are kept completely,
- * and the rest without their nodes' logs and data. Thread-safe.
+ * Limits the disk usage of a campaign or hunt. Runs that ended as expected are deleted, except for the first few with
+ * known findings, and for one per scenario with an allowed loss, and one with allowed duplicates only. Of the other
+ * runs, including those whose findings a reference may have too, the first few per scenario, status and causes are kept
+ * completely, and the rest without their nodes' logs and data. Thread-safe.
  */
 public final class KeepPolicy implements UnaryOperator<RunSummary> {
     private static final Logger LOG = LoggerFactory.getLogger(KeepPolicy.class);

@@ -38,7 +38,10 @@ public final class ParallelRunner {
     /** The work between a run's verdict and the saving of its result. */
     @FunctionalInterface
     public interface Conclusion {
-        /** Returns the result to report or save, and deletes the files of its run that are not needed. Must be thread-safe. */
+        /**
+         * Returns the result to report or save, and deletes the files of its run that are not needed. Must be
+         * thread-safe.
+         */
         RunSummary apply(PlannedRun planned, RunSummary result) throws InterruptedException;
     }
 

@@ -138,7 +138,8 @@ final class EpisodeSource implements TriagedJob {
     }
 
     /**
-     * Returns the origin of an episode that has ended, or empty if it is skipped because the target does not support it.
+     * Returns the origin of an episode that has ended, or empty if it is skipped because the target does not support
+     * it.
      *
      * @throws ScenarioException if the user's scenario is at fault, such as an application that does not start
      */

@@ -91,8 +91,8 @@ final class Questions {
     }
 
     /**
-     * Returns the most urgent run, and of equally urgent ones the most promising. A cause that keeps showing only on the
-     * build under test rises in both respects, so it is finished before the next one starts.
+     * Returns the most urgent run, and of equally urgent ones the most promising. A cause that keeps showing only on
+     * the build under test rises in both respects, so it is finished before the next one starts.
      */
     Optional<Run> next() {
         // One regression fails a result, so its other findings need no answer.

@@ -84,7 +84,9 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
     }
 
-    /** Continues an earlier job's finding if this job has its scenario, and adds it to the journal if it is not there. */
+    /**
+     * Continues an earlier job's finding if this job has its scenario, and adds it to the journal if it is not there.
+     */
     private void carry(RunSummary earlier, String fingerprint) {
         Optional<RunSettings> settings = earlier.origin()
                 .flatMap(job::recreate)
