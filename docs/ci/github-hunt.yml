@@ -13,7 +13,7 @@ env:
 jobs:
   hunt:
     runs-on: ubuntu-latest
-    # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
+    # The two-hour budget, plus time to build and to finish the last episode.
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5

@@ -17,7 +17,7 @@ sunder-hunt:
     entrypoint: [""]
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule" || $CI_PIPELINE_SOURCE == "web"
-  # The two-hour budget, plus time to build, finish the last episode, and shrink the findings.
+  # The two-hour budget, plus time to build and to finish the last episode.
   timeout: 3h
   script:
     - |

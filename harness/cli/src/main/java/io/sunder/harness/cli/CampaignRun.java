@@ -54,7 +54,10 @@ final class CampaignRun {
         @Mixin
         private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
 
-        @Option(names = "--budget", paramLabel = "TIME", description = "Start no new run after this time, such as 2h.")
+        @Option(
+                names = "--budget",
+                paramLabel = "TIME",
+                description = "Start no new run after this time, such as 2h, not even to compare or shrink a finding.")
         private Duration budget = TimeBudget.UNLIMITED;
 
         @Option(
@@ -81,7 +84,7 @@ final class CampaignRun {
         @Option(
                 names = "--keep-nodes",
                 paramLabel = "N",
-                description = "Keep the nodes' logs and data for the first N unexpected runs per scenario and verdict."
+                description = "Keep the nodes' logs and data for the first N unexpected runs per scenario and cause."
                         + " Later runs keep only their history and reports (default: ${DEFAULT-VALUE}).")
         private int runsWithNodes = Campaign.DEFAULT_RUNS_WITH_NODES;
 

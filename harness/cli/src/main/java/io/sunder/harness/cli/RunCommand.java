@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs scenarios on a cluster and checks their histories.",
             "Starts the cluster, injects faults while clients write and read, and prints the verdict.",
-            "Several scenarios, a directory or --seeds make a campaign, which ends with a summary of its runs.",
+            "Several scenarios, a directory or --seeds make a campaign, which shrinks new findings and ends with a summary.",
             ""
         },
         footer = {

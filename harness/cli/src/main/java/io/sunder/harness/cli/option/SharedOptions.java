@@ -96,9 +96,8 @@ public final class SharedOptions {
         @Option(
                 names = "--reference",
                 paramLabel = "BUILD",
-                description =
-                        "Run the scenario of each finding on this target too, such as kafka:4.4.0, for up to a quarter"
-                                + " of the budget. A finding that both builds have does not fail the command.")
+                description = "Run the scenario of each finding on this target too, such as kafka:4.4.0."
+                        + " A finding that both builds have does not fail the command.")
         private Optional<String> target = Optional.empty();
 
         /** Returns the reference as it was given. */

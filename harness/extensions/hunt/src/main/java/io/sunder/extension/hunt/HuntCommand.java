@@ -57,8 +57,9 @@ import picocli.CommandLine.Parameters;
             "  sunder hunt billing.yaml --budget 30m --folder store/billing",
             "  sunder hunt --target kafka-home:build --reference kafka:4.4.0 --folder tonight",
             "",
-            "Exit code: 1 for a new violation; else 2 if a cluster did not recover, the hunt was stopped, a finding is pending,",
-            "or fewer than nine tenths of the episodes reached a verdict (255 if the harness then failed in one); else 0."
+            "Exit code: 1 for a new violation; else 2 if a cluster did not start or recover, the hunt was stopped,",
+            "a finding is pending, or fewer than nine tenths of the episodes reached a verdict (255 if the harness then",
+            "failed in one); else 0."
         })
 public final class HuntCommand implements Callable<Integer>, Subcommand {
     /** In this time, a worker with the optimizing compiler has made up for its slower start. */
@@ -99,7 +100,8 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "1h",
-            description = "Start no episode after this time (default: ${DEFAULT-VALUE}).")
+            description = "Start no run after this time (default: ${DEFAULT-VALUE})."
+                    + " Comparing, shrinking and confirming findings get up to a third of it.")
     private Duration budget = Duration.ofHours(1);
 
     @Mixin
