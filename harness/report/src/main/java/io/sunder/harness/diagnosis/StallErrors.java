@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * {@code docs/reference/verdicts.md#errors-of-a-stall-or-an-exit}.
  */
 final class StallErrors {
+    private static final String LOGGED = "the server logs show ";
     private static final int MAX_EXCEPTIONS = 3;
     private static final int MAX_PROTOCOL_ERRORS = 2;
 
@@ -152,7 +153,9 @@ final class StallErrors {
         Stream<Tally> unusual = exceptions.stream().filter(tally -> !isOfFaults(tally));
         return new Clues(
                 lines,
-                Stream.concat(unusual, protocolErrors.stream()).findFirst().map(tally -> tally.text));
+                Stream.concat(unusual, protocolErrors.stream())
+                        .findFirst()
+                        .map(tally -> tally.text.replace(LOGGED, "")));
     }
 
     private static List<String> first(int limit, List<Tally> all) {
@@ -194,8 +197,7 @@ final class StallErrors {
         Logged first = same.stream()
                 .min(Comparator.comparingLong(Logged::nanos).thenComparing(Logged::node))
                 .orElseThrow();
-        Tally tally = new Tally(
-                "the server logs show " + first.type() + (first.message().isEmpty() ? "" : ": " + first.message()));
+        Tally tally = new Tally(LOGGED + first.type() + (first.message().isEmpty() ? "" : ": " + first.message()));
         same.forEach(logged -> tally.add(logged.node(), logged.nanos()));
         return tally;
     }

@@ -10,8 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoublePredicate;
 
 /**
@@ -24,7 +23,7 @@ import java.util.function.DoublePredicate;
  *   <li>the other runs of the comparison.
  * </ol>
  *
- * <p>Thread-safe: the jobs offer it a turn between their own runs, and one of them takes it. See
+ * <p>Thread-safe: the jobs offer it a turn between their own runs, and the first job takes all. See
  * {@code docs/explanation/triage.md}.
  */
 public final class Triage {
@@ -40,7 +39,13 @@ public final class Triage {
     private final int jobs;
     private final Optional<ReferenceBuild.Session> comparison;
     private final FollowUps followUps;
-    private final Lock turn = new ReentrantLock();
+
+    /**
+     * The thread of the one job that takes turns. A job keeps its simulation worker, so only one worker has to load and
+     * compile the reference.
+     */
+    private final AtomicReference<Thread> owner = new AtomicReference<>();
+
     private Duration spent = Duration.ZERO;
 
     /**
@@ -73,21 +78,30 @@ public final class Triage {
 
     /** Takes the steps that are due in a job that runs until the end of its budget. */
     public void takeTurn() throws InterruptedException {
-        Duration allowance = shareOf(budget.limit(), SHARE);
-        takeTurn(true, allowance, allowance.dividedBy(comparison.isPresent() ? 4 : 2));
+        if (isOwner()) {
+            Duration allowance = shareOf(budget.limit(), SHARE);
+            takeSteps(true, allowance, allowance.dividedBy(comparison.isPresent() ? 4 : 2));
+        }
     }
 
     /** Like {@link #takeTurn()}, but only compares. The job calls {@link #finish} after its own runs. */
     public void takeTurnToCompare() throws InterruptedException {
-        takeTurn(true, Duration.ZERO, Duration.ZERO);
+        if (isOwner()) {
+            takeSteps(true, Duration.ZERO, Duration.ZERO);
+        }
+    }
+
+    private boolean isOwner() {
+        owner.compareAndSet(null, Thread.currentThread());
+        return Thread.currentThread().equals(owner.get());
     }
 
     /** Takes the remaining steps, once the job has no more runs of its own. */
     public void finish() throws InterruptedException {
-        takeTurn(false, Duration.ZERO, Duration.ZERO);
+        takeSteps(false, Duration.ZERO, Duration.ZERO);
         Duration own = budget.elapsed().minus(spent);
         Duration time = Collections.max(List.of(MIN_FINAL_TIME, own.dividedBy(2)));
-        takeTurn(false, spent.plus(time), time.dividedBy(2));
+        takeSteps(false, spent.plus(time), time.dividedBy(2));
     }
 
     /** Completes the journal, and the cache for the next job. No job may have a turn. */
@@ -96,26 +110,19 @@ public final class Triage {
     }
 
     /**
-     * Takes steps until none is due, unless another job has the turn.
+     * Takes steps until none is due.
      *
      * @param paced whether the job has runs of its own, so that triage gets only its share of the time so far
      * @param allowance shrinking and confirming end when triage has taken this long
      * @param maxFollowUp the maximum time to shrink or to confirm one cause
      */
-    private void takeTurn(boolean paced, Duration allowance, Duration maxFollowUp) throws InterruptedException {
-        if (!turn.tryLock()) {
-            return;
-        }
-        try {
-            boolean stepped = true;
-            while (stepped) {
-                Duration start = budget.elapsed();
-                Duration time = Collections.min(List.of(maxFollowUp, allowance.minus(spent), budget.remaining()));
-                stepped = step(paced, time);
-                spent = spent.plus(budget.elapsed().minus(start));
-            }
-        } finally {
-            turn.unlock();
+    private void takeSteps(boolean paced, Duration allowance, Duration maxFollowUp) throws InterruptedException {
+        boolean stepped = true;
+        while (stepped) {
+            Duration start = budget.elapsed();
+            Duration time = Collections.min(List.of(maxFollowUp, allowance.minus(spent), budget.remaining()));
+            stepped = step(paced, time);
+            spent = spent.plus(budget.elapsed().minus(start));
         }
     }
 

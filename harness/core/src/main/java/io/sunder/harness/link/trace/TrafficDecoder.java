@@ -123,11 +123,6 @@ final class TrafficDecoder {
         return activity;
     }
 
-    /** Returns whether the metadata log could not be followed, so that every later trace starts with a gap. */
-    boolean hasLostMetadata() {
-        return metadataGap.isPresent();
-    }
-
     /** Starts a trace with the current metadata, and with the gaps that still apply. */
     void begin(TraceOutput out) {
         output = Optional.of(out);

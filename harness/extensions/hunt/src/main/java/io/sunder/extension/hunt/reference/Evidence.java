@@ -1,6 +1,7 @@
 package io.sunder.extension.hunt.reference;
 
 import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.Proportion;
 import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -22,10 +23,11 @@ final class Evidence {
     /** A recognized bug in this many scenarios of one job may have become more frequent. */
     private static final int MANY_SCENARIOS = 4;
 
-    /** The weight, in runs, of the guess at a finding's rate with which {@link #promise} starts. */
+    /** The weight, in runs, of the guess at a finding's rate with which {@link #remainingCost} starts. */
     private static final int PRIOR_RUNS = 2;
 
     private static final double MAX_PRIOR_RATE = 0.8;
+    private static final double MIN_LEAD = 0.01;
 
     /** The rates of an anomaly: in the finding's own topic and scenario, and in any topic and all scenarios. */
     private record Rates(AnomalyKind anomaly, RateComparison own, RateComparison pooled) {
@@ -140,20 +142,22 @@ final class Evidence {
     }
 
     /**
-     * Estimates how much a run says for a regression, relative to its cost. That is the lead of the build's rate over
-     * the reference's, divided by the steps of a simulation. A cause that many scenarios have shown is likely to show
-     * again.
+     * Estimates the work that is left until the finding is a regression, in steps of a simulation or else in runs. A
+     * cause that many scenarios have shown is likely to show again.
      */
-    double promise() {
+    double remainingCost() {
         double prior = Math.min(MAX_PRIOR_RATE, scenarios.size() / (scenarios.size() + 1.0));
-        double lead = rates.stream()
-                .mapToDouble(each -> (each.own.build().hits() + PRIOR_RUNS * prior)
-                                / (each.own.build().runs() + PRIOR_RUNS)
-                        - each.pooled.reference().hits()
-                                / (each.pooled.reference().runs() + 1.0))
-                .max()
-                .orElseThrow();
-        return lead / Math.max(1, question.steps);
+        double pairs = Double.MAX_VALUE;
+        for (Rates each : rates) {
+            Proportion build = each.own.build();
+            Proportion reference = each.pooled.reference();
+            double lead = Math.max(
+                    MIN_LEAD,
+                    (build.hits() + PRIOR_RUNS * prior) / (build.runs() + PRIOR_RUNS)
+                            - reference.hits() / (reference.runs() + 1.0));
+            pairs = Math.min(pairs, Math.min(each.own.pairsNeeded(lead), each.pooled.pairsNeeded(lead)));
+        }
+        return pairs * Math.max(1, question.steps);
     }
 
     /** Returns whether the next job should continue the question. Each is continued at least once. */

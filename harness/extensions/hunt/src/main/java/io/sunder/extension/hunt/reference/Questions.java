@@ -91,8 +91,8 @@ final class Questions {
     }
 
     /**
-     * Returns the most urgent run, and of equally urgent ones the most promising. A cause that keeps showing only on
-     * the build under test rises in both respects, so it is finished before the next one starts.
+     * Returns the most urgent run, and of equally urgent ones that which is closest to a regression. A cause that keeps
+     * showing only on the build under test rises in both respects, so it is finished before the next one starts.
      */
     Optional<Run> next() {
         // One regression fails a result, so its other findings need no answer.
@@ -109,7 +109,7 @@ final class Questions {
     /** Findings without a sign of a regression take turns. */
     private double rank(Run run) {
         return run.urgency.compareTo(Urgency.FIRST) <= 0
-                ? -evidence(run.question).promise()
+                ? evidence(run.question).remainingCost()
                 : run.question.scenario.runsNow();
     }
 

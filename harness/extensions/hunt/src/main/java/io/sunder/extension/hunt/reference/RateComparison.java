@@ -48,6 +48,14 @@ record RateComparison(List<Long> onBuild, List<Long> onReference) {
         return Math.min(reference().pLower(build()), above(large, onReference).pLower(above(large, onBuild)));
     }
 
+    /**
+     * Estimates how many more pairs of runs a regression needs, if the build's rate exceeds the reference's by
+     * {@code lead}. A hit on the build about halves p, and quarters it if the build has no misses.
+     */
+    double pairsNeeded(double lead) {
+        return Math.log(p() / REGRESSION_LEVEL) / (Math.log(2) * lead * (1 + lead * lead));
+    }
+
     boolean isRegression() {
         return p() <= REGRESSION_LEVEL;
     }
