@@ -13,7 +13,6 @@ import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
-import io.sunder.histories.verdict.Extent;
 import io.sunder.histories.verdict.FaultyStep;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Findings.AnomalyExample;
@@ -50,16 +49,11 @@ public final class Signatures {
     public static List<ViolationGroup> of(CheckedHistory checked, Optional<Path> run) {
         Signatures signatures = new Signatures(checked, run);
         checked.verdict().violations().stream()
-                .sorted(Comparator.comparingLong(
-                        found -> found.kind().isInvariant() ? firstNanos(found) : Long.MIN_VALUE))
+                .sorted(Comparator.comparing(found -> found.kind().isInvariant()))
                 .forEach(signatures::add);
         return signatures.counts.entrySet().stream()
                 .map(group -> new ViolationGroup(group.getKey(), group.getValue()))
                 .toList();
-    }
-
-    private static long firstNanos(Findings found) {
-        return found.extents().stream().mapToLong(Extent::detectedNanos).min().orElse(0);
     }
 
     private void add(Findings found) {

@@ -7,6 +7,7 @@ import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * circumstances, so the key is the most specific thing known about its origin. It accepts no finding.
  *
  * @param name a short text, such as {@code premature-commit}, {@code KAFKA-15591} or
- *     {@code node-exit with IllegalStateException: Duplicate log directories for _ are found in both _}
+ *     {@code node-exit with IllegalStateException: Duplicate log directories for _ are found in both ...}
  */
 public record FindingCause(String name) {
     private static final int MAX_ERROR_WORDS = 10;
@@ -50,7 +51,7 @@ public record FindingCause(String name) {
         if (liveness.recovered() || !run.newFindings().isEmpty()) {
             return Optional.empty();
         }
-        String name = liveness.started() ? Symptom.NO_RECOVERY.toString() : "never-ready";
+        String name = liveness.started() ? "no-recovery" : "never-ready";
         return Optional.of(new FindingCause(name + with(liveness.error())));
     }
 
@@ -118,12 +119,21 @@ public record FindingCause(String name) {
 
     /** Returns the first words of an error's root cause, without those that name a partition, a directory or an id. */
     private static String with(Optional<String> error) {
-        return error.map(text -> text.substring(text.lastIndexOf(" | ") + 1).replaceFirst("^\\| ", ""))
-                .map(root -> Stream.of(PREFIX.matcher(root).replaceFirst("").split("\\s+"))
-                        .limit(MAX_ERROR_WORDS)
-                        .map(word -> VARIABLE.matcher(word).find() ? "_" : word)
-                        .collect(Collectors.joining(" ", " with ", "")))
-                .orElse("");
+        if (error.isEmpty()) {
+            return "";
+        }
+        String root = error.get().replaceFirst("^.* \\| ", "");
+        List<String> words = new ArrayList<>();
+        for (String word : PREFIX.matcher(root).replaceFirst("").split("\\s+", -1)) {
+            if (!VARIABLE.matcher(word).find()) {
+                words.add(word);
+            } else if (words.isEmpty() || !words.get(words.size() - 1).equals("_")) {
+                words.add("_");
+            }
+        }
+        return words.stream()
+                .limit(MAX_ERROR_WORDS)
+                .collect(Collectors.joining(" ", " with ", words.size() > MAX_ERROR_WORDS ? " ..." : ""));
     }
 
     @Override

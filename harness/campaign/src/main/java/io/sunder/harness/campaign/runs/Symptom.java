@@ -19,10 +19,6 @@ import java.util.stream.Stream;
  * of "reproduced". A harness error never shows a symptom, and does not count in a rate.
  */
 public final class Symptom {
-    /** The cluster did not recover, or could not be read, after all faults were healed. */
-    public static final Symptom NO_RECOVERY =
-            new Symptom("no-recovery", result -> !result.liveness().recovered());
-
     private final String description;
     private final Predicate<RunSummary> test;
 

@@ -20,13 +20,11 @@ import io.sunder.harness.campaign.shrink.ShrinkTask;
 import io.sunder.harness.campaign.shrink.WrittenScenario;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Signature;
-import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.run.trust.TrustPolicy;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.SunderException;
 import io.sunder.histories.verdict.AnomalySelector;
 import java.nio.file.Path;
@@ -48,11 +46,11 @@ final class FollowUps {
     /** The number of runs by which a scenario is measured; in simulation, the number of seeds for a rare race. */
     private static final int SHRINK_RUNS = 3;
 
-    /** Shrinking starts only if there is time for this many runs like the finding's own. */
-    private static final int MIN_SHRINK_RUNS = 4;
+    /** A step, or a run on real nodes, starts only if this much time is left for it. */
+    private static final Duration MIN_TIME = Duration.ofSeconds(20);
 
-    /** A run on real nodes starts only if this much time is left for it. */
-    private static final Duration REAL_RUN_TIME = Duration.ofSeconds(20);
+    /** Less time is enough to shrink a fast run: that of this many runs like it. */
+    private static final int MIN_SHRINK_RUNS = 4;
 
     private final ResultFile journal;
     private final Baseline baseline;
@@ -85,36 +83,24 @@ final class FollowUps {
     }
 
     /**
-     * Returns one run for each cause of each scenario: the one on which work has begun, or else the fastest. Violations
-     * come before clusters that did not recover, and frequent causes before rare ones.
+     * Returns one run for each cause that has failed a scenario: the one on which work has begun, or else the fastest.
+     * Frequent causes come before rare ones.
      */
     static List<RunSummary> representatives(List<RunSummary> results) {
         Map<List<Object>, List<RunSummary>> byCause = new LinkedHashMap<>();
         for (RunSummary result : results) {
-            if (result.directory().isPresent() && result.origin().isPresent()) {
-                causeToShrink(result)
-                        .ifPresent(cause -> byCause.computeIfAbsent(
-                                        List.of(result.origin().get().work(), cause), unused -> new ArrayList<>())
+            if (result.directory().isPresent() && result.origin().isPresent() && result.result() == Result.FAILED) {
+                result.leadingFinding()
+                        .map(group -> List.<Object>of(result.origin().get().work(), FindingCause.of(group, result)))
+                        .ifPresent(cause -> byCause.computeIfAbsent(cause, unused -> new ArrayList<>())
                                 .add(result));
             }
         }
         return byCause.values().stream()
-                .sorted(Comparator.comparing(
-                                (List<RunSummary> same) -> same.get(0).result() != Result.FAILED)
-                        .thenComparing(same -> -same.size()))
+                .sorted(Comparator.comparing(same -> -same.size()))
                 .map(same -> Collections.min(
                         same, Comparator.comparing(FollowUps::stage).reversed().thenComparing(RunSummary::seconds)))
                 .toList();
-    }
-
-    /** A cluster that never started has seen no faults, so there is nothing to shrink. */
-    private static Optional<FindingCause> causeToShrink(RunSummary result) {
-        return switch (result.result()) {
-            case FAILED -> result.leadingFinding().map(group -> FindingCause.of(group, result));
-            case UNKNOWN ->
-                FindingCause.ofCluster(result).filter(cause -> result.liveness().started());
-            case PASSED, PENDING, ERROR -> Optional.empty();
-        };
     }
 
     private static Stage stage(RunSummary result) {
@@ -122,15 +108,14 @@ final class FollowUps {
     }
 
     private static Duration minTime(RunSummary result) {
-        return stage(result) == Stage.FOUND
-                ? Duration.ofMillis(Math.round(MIN_SHRINK_RUNS * result.seconds() * 1_000))
-                : REAL_RUN_TIME;
+        Duration fewRuns = Duration.ofMillis(Math.round(MIN_SHRINK_RUNS * result.seconds() * 1_000));
+        return stage(result) == Stage.FOUND ? Collections.min(List.of(fewRuns, MIN_TIME)) : MIN_TIME;
     }
 
     /** Takes one step, and records it unless the job was stopped during it. A finding stands even if the step fails. */
     private void advance(RunSummary finding, TimeBudget time) throws InterruptedException {
-        Optional<Signature> signature = finding.leadingFinding().map(ViolationGroup::signature);
-        Symptom symptom = signature.map(Symptom::of).orElse(Symptom.NO_RECOVERY);
+        Signature signature = finding.leadingFinding().orElseThrow().signature();
+        Symptom symptom = Symptom.of(signature);
         boolean shrinking = stage(finding) == Stage.FOUND;
         listener.triaging((shrinking ? "shrinking " : "confirming ") + finding.key());
         String remark;
@@ -138,13 +123,10 @@ final class FollowUps {
         try {
             SavedRun run = SavedRun.open(finding.runPath(), Path.of(finding.runPath()));
             if (shrinking) {
-                AnomalySelector anomaly = signature
-                        .<AnomalySelector>map(Signature::anomaly)
-                        .orElse(new AnomalySelector.OfGuarantee(Guarantee.AVAILABILITY));
-                remark = shrink(run, anomaly, symptom, time);
+                remark = shrink(run, signature.anomaly(), symptom, time);
                 reached = run.runtime().hasRealNodes() ? Stage.FINISHED : Stage.SHRUNK;
             } else {
-                remark = new ConfirmationRuns(runner, () -> time.remaining().compareTo(REAL_RUN_TIME) < 0)
+                remark = new ConfirmationRuns(runner, () -> time.remaining().compareTo(MIN_TIME) < 0)
                         .confirm(run, symptom);
             }
         } catch (SunderException e) {

@@ -36,13 +36,10 @@ class FollowUpsTest {
     @Test
     void eachCauseHasItsFastestRunAndFrequentViolationsComeFirst() {
         assertThat(chosen(
-                        kept(Results.stalled("s", 1, true, "OddException"), 1),
-                        kept(Results.stalled("s", 2, true, "OddException"), 2),
-                        kept(Results.stalled("s", 3, true, "OddException"), 3),
                         failed("s", 4, AnomalyKind.DUPLICATE, 1),
                         failed("s", 5, AnomalyKind.LOST_WRITE, 9),
                         failed("s", 6, AnomalyKind.LOST_WRITE, 8)))
-                .containsExactly(6L, 4L, 1L);
+                .containsExactly(6L, 4L);
     }
 
     @Test
@@ -60,7 +57,7 @@ class FollowUpsTest {
     }
 
     @Test
-    void aRunIsNotShrunkIfItPassedIsPendingNeverStartedOrWasDeleted() {
+    void aRunIsNotShrunkIfItPassedIsPendingHasNoViolationOrWasDeleted() {
         RunSummary failed = failed("s", 1, AnomalyKind.DUPLICATE, 1);
         Triaged pending = new Triaged(
                 Map.of(
@@ -74,7 +71,7 @@ class FollowUpsTest {
                         failed.withFindings(failed.findings().withTriaged(pending)),
                         failed.withRunPath(""),
                         kept(Results.valid("s", 2), 1),
-                        kept(Results.stalled("s", 3, false, "OddException"), 1)))
+                        kept(Results.stalled("s", 3, true, "OddException"), 1)))
                 .isEmpty();
     }
 }

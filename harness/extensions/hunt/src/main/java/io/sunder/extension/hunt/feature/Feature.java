@@ -32,7 +32,7 @@ public record Feature(
         BiConsumer<EpisodeBuilder, RandomDraws> change) {
     /** The part of an episode that a feature changes. Features are drawn and applied in this order. */
     public enum Scope {
-        /** Nodes and their properties. Episodes that share a cluster have the same features of this scope. */
+        /** Nodes and their properties. */
         CLUSTER,
         /** Each episode has exactly one feature of this scope. */
         WORKLOAD,

@@ -22,7 +22,7 @@ final class MetadataTemplates {
             last("reload-old-metadata", 35, OLD_METADATA, MetadataTemplates::reloadAfterReassignment),
             last("snapshot-after-lag", 80, SHORT_METADATA_LOG, MetadataTemplates::snapshotAfterLag));
 
-    /** On processes, the next episode would use the changed cluster. */
+    /** Only simulated hunts draw these. */
     static final List<FaultTemplate> SIMULATED =
             List.of(hunt("raise-metadata-version", 20, OLD_METADATA, d -> new RaiseMetadataVersionFault()));
 
