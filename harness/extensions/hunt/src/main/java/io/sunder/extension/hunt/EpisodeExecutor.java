@@ -1,5 +1,8 @@
 package io.sunder.extension.hunt;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.io.IOException;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.PlannedRun;
@@ -32,6 +35,8 @@ import java.util.function.Consumer;
  * simulation keeps its nodes' files in memory, and only the first runs with each cause get a report. Thread-safe.
  */
 final class EpisodeExecutor implements RunExecutor {
+    private static final Logger LOG = LoggerFactory.getLogger(EpisodeExecutor.class);
+
     private final OngoingRuns runs;
     private final Baseline baseline;
     private final ResultFile journal;
@@ -82,30 +87,51 @@ final class EpisodeExecutor implements RunExecutor {
         created.accept(directory);
         Optional<NodesInMemory> nodes = NodesInMemory.create(settings.runtime(), directory);
         try {
-            CheckedHistory checked = runs.record(settings, directory);
-            if (!checked.verdict().violations().isEmpty()) {
-                // Known bugs are recognized by the replicas' logs.
-                RunException.wrapIo("the replicas cannot be dumped", () -> directory.dumpViolated(checked.verdict()));
-            }
-            RunSummary result = summarize(planned.key(), RunResult.of(directory, checked), baseline);
+            return conclude(planned, directory, runs.record(settings, directory), nodes);
+        } catch (RuntimeException e) {
+            nodes.ifPresent(NodesInMemory::moveToDisk);
+            throw e;
+        } finally {
+            nodes.ifPresent(NodesInMemory::close);
+        }
+    }
+
+    /** Returns the result of a checked run. A finding counts even if its files cannot be completed. */
+    RunSummary conclude(
+            PlannedRun planned, RunDirectory directory, CheckedHistory checked, Optional<NodesInMemory> nodes) {
+        if (!checked.verdict().violations().isEmpty()) {
+            dumpReplicas(directory, checked.verdict());
+        }
+        RunSummary result = summarize(planned.key(), RunResult.of(directory, checked), baseline);
+        List<FindingCause> causes = FindingCause.allOf(result);
+        try {
             observer.accept(planned, result);
-            List<FindingCause> causes = FindingCause.allOf(result);
             if (causes.isEmpty() && result.findings().gaps().isEmpty()) {
                 return result.deleteRun();
             }
             if (causes.isEmpty() || causes.stream().anyMatch(this::needsReport)) {
                 nodes.ifPresent(NodesInMemory::moveToDisk);
-                runs.conclude(settings, directory, checked);
+                runs.conclude(planned.settings(), directory, checked);
             } else {
                 RunDirectory.write(directory.verdict(), checked.verdict().toPrettyJson() + "\n");
                 directory.deleteNodes();
             }
             return result;
         } catch (RuntimeException e) {
-            nodes.ifPresent(NodesInMemory::moveToDisk);
-            throw e;
-        } finally {
-            nodes.ifPresent(NodesInMemory::close);
+            if (causes.isEmpty()) {
+                throw e;
+            }
+            LOG.warn("the files in {} are incomplete", directory.path(), e);
+            return result.withRemark("its files are incomplete: " + e.getMessage());
+        }
+    }
+
+    /** Known bugs are recognized by the replicas' logs. Without a dump, their violations count as new. */
+    private static void dumpReplicas(RunDirectory directory, Verdict verdict) {
+        try {
+            directory.dumpViolated(verdict);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the replicas in {} cannot be dumped", directory.path(), e);
         }
     }
 

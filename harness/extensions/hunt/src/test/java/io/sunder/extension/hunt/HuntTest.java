@@ -1,5 +1,7 @@
 package io.sunder.extension.hunt;
 
+import java.time.Instant;
+import io.sunder.histories.check.HistoryCheck;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static io.sunder.extension.hunt.FakeHunt.example;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -106,6 +108,22 @@ class HuntTest {
                 }))
                 .isInstanceOf(RunException.class);
         assertThat(created).hasSize(attempts);
+    }
+
+    @Test
+    void aViolationCountsAlthoughItsFilesCannotBeCompleted() {
+        PlannedRun planned = PlannedRun.of(hunt.settings().episode(ScenarioFile.parse("s", "name: s")));
+        EpisodeExecutor executor =
+                new EpisodeExecutor(new OngoingRuns(), Baseline.NONE, new ResultFile(folder), 1, (run, result) -> {
+                    throw new RunException("the disk is full");
+                });
+        Path history = Path.of(System.getProperty("sunder.home"), "histories/examples/duplicate.jsonl");
+        RunDirectory directory = RunDirectory.create(folder, Hunt.NAME, Instant.now());
+
+        RunSummary result = executor.conclude(planned, directory, HistoryCheck.examine(history), Optional.empty());
+
+        assertThat(result.result()).isEqualTo(Result.FAILED);
+        assertThat(result.details()).anyMatch(line -> line.contains("the disk is full"));
     }
 
     @Test
