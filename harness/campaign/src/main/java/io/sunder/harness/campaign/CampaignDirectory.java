@@ -1,5 +1,7 @@
 package io.sunder.harness.campaign;
 
+import java.util.Set;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.DirectoryLock;
 import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ResultFile;
@@ -59,11 +61,14 @@ public final class CampaignDirectory implements AutoCloseable {
             throw new UsageException(path + " has results of other settings: they belong to shard "
                     + earlier.orElseThrow() + ", not " + work.shard() + ". " + remedy);
         }
+        JobFile identities = new JobFile(path);
+        Set<String> registered = identities.read().keySet();
         List<String> withResults = results.latest().stream()
-                .map(result -> result.key().scenario())
+                .map(RunSummary::key)
+                .map(key -> registered.contains(key.scenario()) ? key.scenario() : key.comparedScenario())
                 .distinct()
                 .toList();
-        new JobFile(path).register(work.plan().identities(), withResults, remedy);
+        identities.register(work.plan().identities(), withResults, remedy);
         work.write(path);
     }
 

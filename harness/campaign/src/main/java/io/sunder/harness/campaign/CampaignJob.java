@@ -45,6 +45,6 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, WorkShard shard
     @Override
     public RunKey keyOfAdded(RunSummary result) {
         RunKey key = result.key();
-        return planned.contains(key) ? new RunKey(key.scenario() + "-earlier", key.seed()) : key;
+        return planned.contains(key) ? key.asEarlier() : key;
     }
 }

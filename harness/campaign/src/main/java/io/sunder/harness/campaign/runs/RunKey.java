@@ -13,6 +13,19 @@ public record RunKey(String scenario, long seed) {
     /** The scenario name of the results that a hunt's comparison with a reference has added. */
     public static final String HUNT_RERUN = "hunt-rerun";
 
+    /** Ends the scenario name of a result that a campaign's comparison has added, if its own key was taken. */
+    private static final String EARLIER = "-earlier";
+
+    /** Returns another key for a result that a campaign's comparison has added. */
+    public RunKey asEarlier() {
+        return new RunKey(scenario + EARLIER, seed);
+    }
+
+    /** Returns the name of the scenario to which a result belongs, given that a comparison has added it. */
+    public String comparedScenario() {
+        return scenario.equals(HUNT_RERUN) ? HUNT : scenario.replaceFirst("(?:" + EARLIER + ")+$", "");
+    }
+
     @Override
     public String toString() {
         return switch (scenario) {

@@ -1,11 +1,14 @@
 package io.sunder.extension.hunt;
 
+import io.sunder.harness.error.UsageException;
+import io.sunder.harness.campaign.runs.RunKey;
 import static io.sunder.extension.hunt.FakeHunt.RELEASE;
 import static io.sunder.extension.hunt.FakeHunt.RUN_TIME;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static io.sunder.extension.hunt.FakeHunt.found;
 import static io.sunder.harness.campaign.runs.Results.violation;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
@@ -121,6 +124,19 @@ class HuntTriageTest {
                 .asString()
                 .startsWith("premature-commit")
                 .hasSizeLessThan(300);
+    }
+
+    @Test
+    void aHuntWhoseComparisonHasAddedAResultIsResumedWithTheSameSettingsOnly() throws Exception {
+        CampaignReport report = hunt.run(30, run -> {
+            boolean shown = episodeOf(run) == 1 && !run.target().equals(RELEASE);
+            return shown ? found(exit(run.seed() == 1 ? 1 : 2)) : VALID;
+        });
+        assertThat(report.results()).map(result -> result.key().scenario()).contains(RunKey.HUNT_RERUN);
+
+        hunt.open().close();
+        hunt.seed = 2;
+        assertThatThrownBy(hunt::open).isInstanceOf(UsageException.class).hasMessageContaining("--seed");
     }
 
     @Test
