@@ -196,7 +196,7 @@ public final class Campaign {
             results.classify(baseline);
             KeepPolicy keep = new KeepPolicy(keepAll, runsWithNodes, results.latest());
             TimeBudget time = runner.startBudget(budget);
-            CampaignJob job = new CampaignJob(scenarios, Set.copyOf(plan.entries()), shard, baseline);
+            CampaignJob job = new CampaignJob(scenarios, Set.copyOf(all.entries()), results, shard, baseline);
             Triage triage = new Triage(job, results, reference, runner, time, jobs, listener);
             RunSource missing = RunSource.missingIn(
                     results, plan.entries().stream().map(scenarios::plan).toList(), time, listener);

@@ -1,5 +1,7 @@
 package io.sunder.harness.campaign;
 
+import java.util.List;
+import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.Origin;
@@ -15,9 +17,9 @@ import java.util.Set;
 /**
  * A campaign as its triage sees it.
  *
- * @param planned the keys of the shard's own runs
+ * @param planned the keys of the runs of all shards
  */
-record CampaignJob(CampaignSources sources, Set<RunKey> planned, WorkShard shard, Baseline baseline)
+record CampaignJob(CampaignSources sources, Set<RunKey> planned, ResultFile journal, WorkShard shard, Baseline baseline)
         implements TriagedJob {
 
     static Origin origin(PlannedRun run) {
@@ -41,10 +43,13 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, WorkShard shard
                 .findFirst();
     }
 
-    /** The campaign's own run with that seed may pass, on real nodes or after any change of the build. */
+    /** Another run with that seed may pass, or find something else, on real nodes or after any change of the build. */
     @Override
     public RunKey keyOfAdded(RunSummary result) {
         RunKey key = result.key();
-        return planned.contains(key) ? key.asEarlier() : key;
+        while (planned.contains(key) || !journal.latest(List.of(key)).isEmpty()) {
+            key = key.asEarlier();
+        }
+        return key;
     }
 }

@@ -198,9 +198,10 @@ public final class Merge {
                 all.add(new RunStore(shard.path).copy(result.against(baseline), runs));
             }
         }
-        // Earlier calls may have left results of one run in two shards. The last result counts, so failures go last.
+        // Earlier calls and comparisons may leave one key in two shards. The last result counts, so findings go last.
         all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
-                .thenComparing(result -> result.result() == Result.FAILED));
+                .thenComparing(result -> result.result() == Result.FAILED)
+                .thenComparing(RunSummary::isPending));
         runs.unlink();
         directory.results().write(all);
         new JobFile(path).write(plan().identities());

@@ -22,8 +22,8 @@ public interface TriagedJob {
     Optional<RunSettings> recreate(Origin origin);
 
     /**
-     * Returns a key that none of the job's own runs has, for a result that the comparison has produced or an earlier
-     * job has left pending.
+     * Returns a key that no saved result and none of the job's own runs has, for a result that the comparison has
+     * produced or an earlier job has left pending.
      */
     RunKey keyOfAdded(RunSummary result);
 

@@ -1,5 +1,8 @@
 package io.sunder.extension.hunt;
 
+import io.sunder.harness.campaign.baseline.Baseline;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.campaign.Merge;
 import static io.sunder.histories.verdict.AnomalyKind.DUPLICATE;
 import static io.sunder.histories.verdict.AnomalyKind.LOST_WRITE;
 import static io.sunder.histories.verdict.AnomalyKind.PREMATURE_COMMIT;
@@ -76,6 +79,7 @@ class ReferenceCampaignTest {
     private Set<AnomalySelector> expected = Set.of();
     private Status withoutViolations = Status.VALID;
     private Duration budget = TimeBudget.UNLIMITED;
+    private WorkShard shard = WorkShard.ALL;
 
     @TempDir
     private Path directory;
@@ -125,6 +129,7 @@ class ReferenceCampaignTest {
         }
         Campaign campaign = new Campaign(files, directory.resolve(folder))
                 .seeds(Seeds.parse(seeds))
+                .shard(shard)
                 .budget(budget);
         runtime.ifPresent(chosen -> campaign.configure((source, text, store) -> new RunSettings(
                 ScenarioFile.parse(source, text),
@@ -303,6 +308,41 @@ class ReferenceCampaignTest {
         scenarios = own;
         folder = "next";
         expect(run(VALID, VALID), Result.PENDING, "lost-write");
+    }
+
+    @Test
+    void theFindingsOfOneSeedInSeveralNightsDoNotReplaceEachOther() throws Exception {
+        budget = RUN_TIME;
+        run(always(LOST_WRITE), VALID);
+        folder = "second";
+        run(always(DUPLICATE), VALID);
+        folder = "third";
+
+        assertThat(run(VALID, VALID).unexpected())
+                .map(RunSummary::anomalies)
+                .containsOnly("lost-write 1", "duplicate 1");
+        assertThat(run(VALID, VALID).unexpected()).as("when resumed").hasSize(2);
+    }
+
+    @Test
+    void aPendingFindingOutlastsAPassOfItsSeedInAnotherShard() throws Exception {
+        budget = RUN_TIME;
+        seeds = "2..3";
+        shard = new WorkShard(1, 2);
+        expect(run(always(LOST_WRITE), VALID), Result.PENDING);
+
+        seeds = "1..2";
+        folder = "first";
+        run(VALID, VALID);
+        shard = new WorkShard(2, 2);
+        folder = "second";
+        run(VALID, VALID);
+
+        Merge merge = new Merge(List.of(directory.resolve("first"), directory.resolve("second")));
+        CampaignReport merged = merge.into(directory.resolve("merged"), Optional.empty(), Baseline.NONE, hunt -> {
+            throw new AssertionError("a campaign is not a hunt");
+        });
+        expect(merged, Result.PENDING);
     }
 
     @Test

@@ -105,6 +105,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         journal.latest().stream()
                 .filter(saved -> saved.origin().equals(earlier.origin())
                         && saved.message().equals(earlier.message())
+                        && saved.violations().equals(earlier.violations())
                         && !saved.findings().attributions().isEmpty())
                 .findFirst()
                 .or(() -> carried.isPending() ? Optional.of(add(carried)) : Optional.empty())
