@@ -78,6 +78,7 @@ class ReferenceCampaignTest {
     private String cache = "cache";
     private Set<AnomalySelector> expected = Set.of();
     private Status withoutViolations = Status.VALID;
+    private List<String> gapsOfViolations = List.of();
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
 
@@ -162,7 +163,11 @@ class ReferenceCampaignTest {
                 List.of(),
                 Optional.of(new Provenance(
                         "1", "", trunk, List.of(), client, true, List.of(), List.of(), List.of(), false, List.of())),
-                new RunFindings(groups, List.of(), expected, RunFindings.NONE.guarantees()));
+                new RunFindings(
+                        groups,
+                        groups.isEmpty() ? List.of() : gapsOfViolations,
+                        expected,
+                        RunFindings.NONE.guarantees()));
     }
 
     private long runsOnReference() {
@@ -403,6 +408,16 @@ class ReferenceCampaignTest {
         seeds = "2";
         folder = "next";
         expect(run(exceptNextNight, VALID), Result.FAILED, "regression");
+    }
+
+    @Test
+    void aRegressionFailsTheNextNightAlthoughItsRunWasNotCheckedCompletely() throws Exception {
+        gapsOfViolations = List.of("the cluster did not recover");
+        expect(run(always(LOST_WRITE), VALID), Result.FAILED, "regression");
+
+        seeds = "2";
+        folder = "next";
+        expect(run(VALID, VALID), Result.FAILED, "regression");
     }
 
     @Test

@@ -96,8 +96,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
         Triaged triaged = earlier.findings().triaged();
         // The earlier job has reported the time that it spent.
-        RunSummary carried = earlier.withFindings(
-                        earlier.findings().withTriaged(new Triaged(reopened(triaged), 0, triaged.steps(), Stage.FOUND)))
+        Triaged continued = new Triaged(reopened(triaged), 0, triaged.steps(), Stage.FOUND);
+        RunSummary carried = withoutGaps(earlier.withFindings(earlier.findings().withTriaged(continued)))
                 .against(job.baseline())
                 .withRunPath("")
                 .withSeconds(0)
@@ -120,6 +120,13 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 ? new FindingAttribution(ReferenceAnswer.PENDING, found.cause(), "a regression in an earlier job")
                 : found);
         return attributions;
+    }
+
+    /** Only the violations of an added result count. What else its run failed to test, this job did not ask of it. */
+    private static RunSummary withoutGaps(RunSummary result) {
+        RunFindings found = result.findings();
+        return result.withFindings(new RunFindings(
+                found.groups(), List.of(), found.expectedAnomalies(), found.guarantees(), found.triaged()));
     }
 
     private RunSummary add(RunSummary result) {
@@ -244,11 +251,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     /** A run of the build becomes a result if it has a finding of which the job has no run in this scenario. */
     private boolean keepIfNews(RunSummary sample, Run run) {
         ComparedScenario scenario = run.question().scenario;
-        RunFindings found = sample.findings();
-        // Only its violations count. What else it failed to test, it was not asked to.
-        RunSummary prepared = prepare(sample.withFindings(
-                        new RunFindings(found.groups(), List.of(), found.expectedAnomalies(), found.guarantees()))
-                .against(job.baseline()));
+        RunSummary prepared = prepare(withoutGaps(sample).against(job.baseline()));
         boolean news = Finding.split(prepared).stream()
                 .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
                 .anyMatch(part -> questions.stream()
@@ -320,8 +323,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         for (Question question :
                 questions.stream().filter(each -> each.scenario == scenario).toList()) {
             RunSummary result = journal.latest(List.of(question.key)).get(0);
-            boolean continued =
-                    result.isPending() && questions.evidence(question).needsAnotherJob();
+            boolean continued = withoutGaps(result).isPending()
+                    && questions.evidence(question).needsAnotherJob();
             if (continued || (question.answer == ReferenceAnswer.REGRESSION && !scenario.ofReference.isEmpty())) {
                 byKind.putIfAbsent(
                         Map.entry(
