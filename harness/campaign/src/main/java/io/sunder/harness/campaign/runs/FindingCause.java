@@ -123,17 +123,23 @@ public record FindingCause(String name) {
             return "";
         }
         String root = error.get().replaceFirst("^.* \\| ", "");
+        List<String> words = stableWords(PREFIX.matcher(root).replaceFirst(""));
+        return words.stream()
+                .limit(MAX_ERROR_WORDS)
+                .collect(Collectors.joining(" ", " with ", words.size() > MAX_ERROR_WORDS ? " ..." : ""));
+    }
+
+    /** Returns the words of an error, with {@code _} in place of those that name a partition, a directory or an id. */
+    public static List<String> stableWords(String error) {
         List<String> words = new ArrayList<>();
-        for (String word : PREFIX.matcher(root).replaceFirst("").split("\\s+", -1)) {
+        for (String word : error.split("\\s+", -1)) {
             if (!VARIABLE.matcher(word).find()) {
                 words.add(word);
             } else if (words.isEmpty() || !words.get(words.size() - 1).equals("_")) {
                 words.add("_");
             }
         }
-        return words.stream()
-                .limit(MAX_ERROR_WORDS)
-                .collect(Collectors.joining(" ", " with ", words.size() > MAX_ERROR_WORDS ? " ..." : ""));
+        return words;
     }
 
     @Override

@@ -240,6 +240,21 @@ class ReferenceCampaignTest {
         assertThat(regressions(report)).containsExactly(in("orders-1", LOST_WRITE, 1));
     }
 
+    private static Behaviour exits(String error) {
+        return always(new ViolationGroup(
+                new Signature(AnomalyKind.NODE_EXIT, Set.of(), Optional.of(error)), Map.of("broker-1", 1L)));
+    }
+
+    @Test
+    void anExitIsExcusedByOneInAnotherDirectoryButNotByOneInAnotherPlace() throws Exception {
+        Behaviour old = exits("ERROR Error loading data/disk-a | java.lang.NullPointerException");
+        expect(run(exits("ERROR Error loading data/disk-b | java.lang.NullPointerException"), old), Result.PASSED);
+
+        folder = "other";
+        cache = "empty";
+        expect(run(exits("ERROR Error applying metadata | java.lang.NullPointerException"), old), Result.FAILED);
+    }
+
     @Test
     void aLossInAnotherTopicIsARegression() throws Exception {
         ViolationGroup old = in("metrics-0", LOST_WRITE, 3);

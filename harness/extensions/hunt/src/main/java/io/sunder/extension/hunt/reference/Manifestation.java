@@ -1,5 +1,6 @@
 package io.sunder.extension.hunt.reference;
 
+import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.history.PartitionName;
@@ -11,10 +12,12 @@ import java.util.List;
  * another.
  *
  * @param origin the name of what explains the violations within their own partition
+ * @param error the {@linkplain FindingCause#stableWords words} of the origin's whole error, of which its name has only
+ *     a few; empty if it has no error, or is a known bug
  * @param topic the topic, or the role of a node
  * @param onlyRequired whether only the requirements forbid the violations
  */
-record Manifestation(String origin, String topic, boolean onlyRequired) {
+record Manifestation(String origin, List<String> error, String topic, boolean onlyRequired) {
 
     /**
      * Returns the manifestation of the violations of a group in one of its partitions.
@@ -25,13 +28,18 @@ record Manifestation(String origin, String topic, boolean onlyRequired) {
         List<ViolationGroup> inPartition = all.stream()
                 .filter(other -> other.counts().containsKey(partition))
                 .toList();
+        Signature origin = FindingCause.origin(group, inPartition);
         return new Manifestation(
-                FindingCause.nameOf(FindingCause.origin(group, inPartition)),
+                FindingCause.nameOf(origin),
+                origin.error()
+                        .filter(any -> origin.bugs().isEmpty())
+                        .map(FindingCause::stableWords)
+                        .orElse(List.of()),
                 PartitionName.topicOf(partition),
                 group.signature().isAllowedBySettings());
     }
 
-    /** Returns whether another differs at most in its topic. */
+    /** Returns whether another differs at most in its topic, and in the details of its error. */
     boolean isLike(Manifestation other) {
         return origin.equals(other.origin) && onlyRequired == other.onlyRequired;
     }
