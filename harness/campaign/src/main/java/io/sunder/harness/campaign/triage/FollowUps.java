@@ -122,7 +122,10 @@ final class FollowUps {
         Stage reached = Stage.FINISHED;
         try {
             SavedRun run = SavedRun.open(finding.runPath(), Path.of(finding.runPath()));
-            if (shrinking) {
+            if (!run.schedule().concrete().startsNodes()) {
+                // Others may use that cluster, and the user has asked only for the planned runs on it.
+                remark = "not shrunk, because it ran on an existing cluster; 'sunder shrink' does that on request";
+            } else if (shrinking) {
                 remark = shrink(run, signature.anomaly(), symptom, time);
                 reached = run.runtime().hasRealNodes() ? Stage.FINISHED : Stage.SHRUNK;
             } else {

@@ -1,5 +1,21 @@
 package io.sunder.harness.campaign.triage;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Optional;
+import java.time.Instant;
+import java.time.Duration;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.baseline.Baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.campaign.runs.FindingAttribution;
@@ -48,6 +64,25 @@ class FollowUpsTest {
         RunSummary shrunk = slow.withFindings(slow.findings().withTriaged(Triaged.NONE.reached(Stage.SHRUNK, 60)));
 
         assertThat(chosen(failed("s", 2, AnomalyKind.DUPLICATE, 1), shrunk)).containsExactly(1L);
+    }
+
+    @Test
+    void aRunOnAnExistingClusterIsNotRepeated(@TempDir Path folder) throws Exception {
+        RunDirectory run = RunDirectory.create(new RunStore(folder).root(), "s", Instant.now());
+        String text = ScenarioWriter.text(ScenarioFile.parse("s", "name: s\ntarget: bootstrap:127.0.0.1:1"));
+        Seal.ofThisUser().write(run.schedule(), text + "run: {runtime: process}\n");
+        Files.copy(Path.of(System.getProperty("sunder.home"), "histories/examples/duplicate.jsonl"), run.history());
+        ResultFile journal = new ResultFile(folder);
+        journal.add(failed("s", 1, AnomalyKind.DUPLICATE, 1).withRunPath(run.path().toString()));
+        RunExecutor forbidden = (planned, created) -> {
+            throw new AssertionError("the cluster was used");
+        };
+        ParallelRunner runner = new ParallelRunner(new OngoingRuns(), forbidden, System::nanoTime);
+
+        new FollowUps(journal, Baseline.NONE, Optional.empty(), runner, (planned, result) -> {})
+                .takeNext(Duration.ofMinutes(1));
+
+        assertThat(journal.latest().get(0).details()).anyMatch(line -> line.contains("ran on an existing cluster"));
     }
 
     @Test
