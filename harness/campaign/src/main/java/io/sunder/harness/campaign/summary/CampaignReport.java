@@ -93,7 +93,8 @@ public record CampaignReport(
 
     /** Returns the result and the first line. The items are the planned runs, and the shortfalls. */
     public Decision decision() {
-        List<Item> items = new ArrayList<>(sample().map(List::<Item>of).orElseGet(this::runs));
+        List<Item> items = new ArrayList<>(sample().stream().toList());
+        results.stream().filter(result -> !isEpisode(result)).forEach(result -> items.add(result.item()));
         shortfalls.forEach(reason -> items.add(new Item.Untested(reason)));
         int planned = plan.entries().size();
         if (results.size() < planned) {
@@ -103,19 +104,22 @@ public record CampaignReport(
         return Decision.of(items);
     }
 
-    private List<Item> runs() {
-        return results.stream().map(RunSummary::item).toList();
+    /** The results that a comparison has added to a hunt do not make up for episodes without a verdict. */
+    private boolean isEpisode(RunSummary result) {
+        return episodes && !result.key().scenario().equals(RunKey.HUNT_RERUN);
     }
 
     private Optional<Item.Sample> sample() {
-        return episodes ? Optional.of(new Item.Sample(runs())) : Optional.empty();
+        List<Item> drawn =
+                results.stream().filter(this::isEpisode).map(RunSummary::item).toList();
+        return episodes ? Optional.of(new Item.Sample(drawn)) : Optional.empty();
     }
 
     /** Returns the results that count: all, unless they are episodes of which enough were judged. */
     public List<RunSummary> counted() {
         boolean enough = sample().filter(Item.Sample::hasEnough).isPresent();
         return results.stream()
-                .filter(result -> !enough || Item.Sample.isJudged(result.item()))
+                .filter(result -> !enough || !isEpisode(result) || Item.Sample.isJudged(result.item()))
                 .toList();
     }
 

@@ -82,6 +82,15 @@ class HuntFalseGreensTest {
     }
 
     @Test
+    void rerunsDoNotMakeUpForEpisodesWithoutAVerdict() throws IOException {
+        hunted(10);
+        pass("h", "hunt", 1);
+        new ResultFile(directory.resolve("h")).add(Results.inconclusive("hunt", 2, Status.UNKNOWN));
+        pass("h", "hunt-rerun", LongStream.rangeClosed(1, 8).toArray());
+        sunder("merge ~h --folder ~m").expect(ExitCode.UNKNOWN, "1 of 2 episodes");
+    }
+
+    @Test
     void anEpisodeWithoutAVerdictCountsOnlyIfItsClusterDidNotRecover() throws IOException {
         hunted(10);
         pass("h", "hunt", LongStream.rangeClosed(1, 9).toArray());
