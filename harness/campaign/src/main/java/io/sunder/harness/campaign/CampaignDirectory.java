@@ -1,11 +1,10 @@
 package io.sunder.harness.campaign;
 
-import java.util.Set;
-import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.DirectoryLock;
 import io.sunder.harness.campaign.runs.JobFile;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunStore;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.summary.CampaignHtml;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.CampaignTrend;
@@ -15,6 +14,7 @@ import io.sunder.harness.run.directory.RunDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The locked directory of a campaign, hunt or merge, with its results, runs, settings and summaries. */
 public final class CampaignDirectory implements AutoCloseable {

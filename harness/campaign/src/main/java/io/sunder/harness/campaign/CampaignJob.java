@@ -1,16 +1,16 @@
 package io.sunder.harness.campaign;
 
-import java.util.List;
-import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.Origin;
 import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 

@@ -74,7 +74,11 @@ final class CauseSummary {
                         .ifPresent(group -> add.accept(
                                 group == Group.KNOWN
                                         ? "matches " + found.ticket().orElseThrow()
-                                        : FindingCause.of(found, run).name(),
+                                        : run.findings()
+                                                .attribution(found)
+                                                .map(FindingAttribution::cause)
+                                                .orElseGet(() -> FindingCause.of(found, run)
+                                                        .name()),
                                 new Sighting(group, run, Optional.of(found))));
             }
             FindingCause.ofCluster(run)

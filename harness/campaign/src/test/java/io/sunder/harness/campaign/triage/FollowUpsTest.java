@@ -1,34 +1,34 @@
 package io.sunder.harness.campaign.triage;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Optional;
-import java.time.Instant;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.sunder.harness.scenario.ScenarioWriter;
-import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.runner.OngoingRuns;
-import io.sunder.harness.run.trust.Seal;
-import io.sunder.harness.run.directory.RunDirectory;
-import io.sunder.harness.campaign.runs.RunStore;
-import io.sunder.harness.campaign.runs.RunExecutor;
-import io.sunder.harness.campaign.runs.ResultFile;
-import io.sunder.harness.campaign.runs.ParallelRunner;
-import io.sunder.harness.campaign.baseline.Baseline;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.FindingAttribution;
 import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
+import io.sunder.harness.campaign.runs.RunExecutor;
 import io.sunder.harness.campaign.runs.RunFindings.Stage;
 import io.sunder.harness.campaign.runs.RunFindings.Triaged;
+import io.sunder.harness.campaign.runs.RunStore;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.trust.Seal;
+import io.sunder.harness.runner.OngoingRuns;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which runs are shrunk, and in which order. */
 class FollowUpsTest {
@@ -73,7 +73,8 @@ class FollowUpsTest {
         Seal.ofThisUser().write(run.schedule(), text + "run: {runtime: process}\n");
         Files.copy(Path.of(System.getProperty("sunder.home"), "histories/examples/duplicate.jsonl"), run.history());
         ResultFile journal = new ResultFile(folder);
-        journal.add(failed("s", 1, AnomalyKind.DUPLICATE, 1).withRunPath(run.path().toString()));
+        journal.add(
+                failed("s", 1, AnomalyKind.DUPLICATE, 1).withRunPath(run.path().toString()));
         RunExecutor forbidden = (planned, created) -> {
             throw new AssertionError("the cluster was used");
         };

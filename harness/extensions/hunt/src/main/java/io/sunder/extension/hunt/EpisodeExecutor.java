@@ -1,8 +1,5 @@
 package io.sunder.extension.hunt;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.io.IOException;
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.PlannedRun;
@@ -23,12 +20,15 @@ import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.check.HistoryCheck.CheckedHistory;
 import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Executes the episodes of a hunt, and their reruns, each on a cluster of its own. Most runs find nothing new, so a

@@ -1,7 +1,5 @@
 package io.sunder.extension.hunt;
 
-import java.time.Instant;
-import io.sunder.histories.check.HistoryCheck;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static io.sunder.extension.hunt.FakeHunt.example;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,10 +31,12 @@ import io.sunder.harness.scenario.Defaults;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
+import io.sunder.histories.check.HistoryCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.sunder.extension.hunt;
 
-import io.sunder.harness.error.UsageException;
-import io.sunder.harness.campaign.runs.RunKey;
 import static io.sunder.extension.hunt.FakeHunt.RELEASE;
 import static io.sunder.extension.hunt.FakeHunt.RUN_TIME;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
@@ -10,12 +8,14 @@ import static io.sunder.harness.campaign.runs.Results.violation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.campaign.summary.FindingSummary;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package io.sunder.extension.hunt;
 
-import io.sunder.harness.campaign.baseline.Baseline;
-import io.sunder.harness.campaign.WorkShard;
-import io.sunder.harness.campaign.Merge;
 import static io.sunder.histories.verdict.AnomalyKind.DUPLICATE;
 import static io.sunder.histories.verdict.AnomalyKind.LOST_WRITE;
 import static io.sunder.histories.verdict.AnomalyKind.PREMATURE_COMMIT;
@@ -13,7 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.extension.hunt.reference.Reference;
 import io.sunder.harness.campaign.Campaign;
+import io.sunder.harness.campaign.Merge;
 import io.sunder.harness.campaign.Seeds;
+import io.sunder.harness.campaign.WorkShard;
+import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunExecutor;
@@ -207,6 +207,16 @@ class ReferenceCampaignTest {
         assertThat(report.results().get(0).findings().attributions()).hasSize(1);
         assertThat(executed).hasSize(1 + 12);
         assertThat(executed.get(1)).extracting(Scenario::target, Scenario::seed).containsExactly(RELEASE, 1L);
+    }
+
+    @Test
+    void causesThatTheSameRunsProveAreOneRegression() throws Exception {
+        CampaignReport report = run(always(in("orders-0", LOST_WRITE, 1), in("payments-0", DUPLICATE, 1)), VALID);
+
+        expect(report, Result.FAILED);
+        assertThat(report.findings().lines())
+                .filteredOn(line -> line.startsWith("regression"))
+                .hasSize(1);
     }
 
     @Test

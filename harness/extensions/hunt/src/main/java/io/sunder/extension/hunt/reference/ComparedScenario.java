@@ -55,6 +55,8 @@ final class ComparedScenario {
     private int buildRunsNow;
     private int referenceRunsNow;
     private int errors;
+    private double lastBuildSeconds;
+    private double lastReferenceSeconds;
 
     /** Creates a scenario without runs, from the settings of a run that found something. */
     ComparedScenario(Reference reference, String work, RunSettings found) {
@@ -123,9 +125,12 @@ final class ComparedScenario {
     }
 
     /** Counts a run of this job, and adds its sample. */
-    void add(boolean onReference, ComparedRun sample) {
+    void add(boolean onReference, ComparedRun sample, double seconds) {
         if (onReference) {
             onReference(sample.seed()).ifPresent(earlier -> forget(earlier, sample));
+            lastReferenceSeconds = seconds;
+        } else {
+            lastBuildSeconds = seconds;
         }
 
         (onReference ? ofReference : ofBuild).add(sample);
@@ -148,6 +153,11 @@ final class ComparedScenario {
         if (onReference && ofReference.isEmpty() && ++errors == MAX_ERRORS) {
             obstacle = Optional.of(problem);
         }
+    }
+
+    /** Returns how many times as long a run takes on the build as on the reference, at least 1. */
+    double costRatio() {
+        return lastReferenceSeconds > 0 ? Math.max(1, lastBuildSeconds / lastReferenceSeconds) : 1;
     }
 
     int runsNow() {

@@ -87,6 +87,11 @@ final class Evidence {
         return isShownByReference() && isSimilar() ? ReferenceAnswer.PRE_EXISTING : ReferenceAnswer.PENDING;
     }
 
+    /** Returns whether the runs of the finding's own scenario show a regression. */
+    boolean isOwnRegression() {
+        return rates.stream().anyMatch(each -> each.own.isRegression());
+    }
+
     /** Returns the reference's runs that have the finding. */
     private Stream<ComparedRun> hits() {
         return question.scenario.ofReference.stream().filter(run -> question.sizeIn(run, rates.get(0).anomaly) > 0);
@@ -183,7 +188,12 @@ final class Evidence {
         ComparedScenario scenario = question.scenario;
         RateComparison own = rates.get(0).own;
         boolean onlyHitMissing = !isShownByReference() && own.isSimilar();
-        return scenario.ofReference.size() <= scenario.ofBuild.size()
+        // A run that stalls costs several that do not. Four hits and nine misses prove as much as six of each.
+        boolean clear = rates.stream()
+                .anyMatch(each -> each.own.build().hits() == each.own.build().runs()
+                        && each.own.reference().hits() == 0);
+        double perBuildRun = clear && scenario.ofBuild.size() >= MIN_OWN_RUNS ? Math.sqrt(scenario.costRatio()) : 1;
+        return scenario.ofReference.size() <= perBuildRun * scenario.ofBuild.size()
                 || (!question.isOwnSeedTried() && scenario.runsNow() == 0)
                 || onlyHitMissing;
     }

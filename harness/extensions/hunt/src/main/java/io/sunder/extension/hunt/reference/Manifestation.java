@@ -1,7 +1,7 @@
 package io.sunder.extension.hunt.reference;
 
-import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.campaign.runs.FindingCause;
+import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.history.PartitionName;
 import java.util.List;

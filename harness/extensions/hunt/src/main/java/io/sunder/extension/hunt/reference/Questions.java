@@ -6,6 +6,7 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +30,9 @@ final class Questions {
 
     /** The evidence by which each cause has become a regression. */
     private final Map<FindingCause, FindingAttribution> regressions = new HashMap<>();
+
+    /** The first regression of each result. Further causes that the same runs prove are reported as part of it. */
+    private final Map<RunKey, FindingAttribution> named = new HashMap<>();
 
     private final String referenceName;
 
@@ -74,14 +78,17 @@ final class Questions {
                 Evidence evidence = evidence(question);
                 answers.put(question, evidence.answer());
                 if (evidence.answer() == ReferenceAnswer.REGRESSION) {
-                    regressions.putIfAbsent(question.cause, evidence.attribution(referenceName));
+                    FindingAttribution own = evidence.attribution(referenceName);
+                    regressions.putIfAbsent(
+                            question.cause,
+                            evidence.isOwnRegression() ? named.computeIfAbsent(question.key, unused -> own) : own);
                 }
             }
         }
         Set<RunKey> changed = new LinkedHashSet<>();
         answers.forEach((question, own) -> {
-            boolean named = own == ReferenceAnswer.PENDING && regressions.containsKey(question.cause);
-            ReferenceAnswer answer = named ? ReferenceAnswer.REGRESSION : own;
+            boolean proven = own == ReferenceAnswer.PENDING && regressions.containsKey(question.cause);
+            ReferenceAnswer answer = proven ? ReferenceAnswer.REGRESSION : own;
             if (answer != question.answer) {
                 question.answer = answer;
                 changed.add(question.key);
@@ -100,9 +107,20 @@ final class Questions {
                 .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
                 .map(question -> question.key)
                 .collect(Collectors.toSet());
+        // What has come with a regression is probably its consequence, also in other results.
+        Set<FindingCause> accompanying = all.stream()
+                .filter(question -> failed.contains(question.key))
+                .map(question -> question.cause)
+                .collect(Collectors.toSet());
         return all.stream()
                 .filter(question -> !failed.contains(question.key))
-                .flatMap(question -> evidence(question).urgency().map(urgency -> run(question, urgency)).stream())
+                .flatMap(question -> evidence(question)
+                        .urgency()
+                        .map(urgency -> accompanying.contains(question.cause)
+                                ? Collections.max(List.of(urgency, Urgency.PENDING))
+                                : urgency)
+                        .map(urgency -> run(question, urgency))
+                        .stream())
                 .min(Comparator.comparing(Run::urgency).thenComparingDouble(this::rank));
     }
 

@@ -237,7 +237,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                     || (result.status() == Status.VALID && result.liveness().tested());
             scenario.add(
                     run.onReference(),
-                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(Finding.split(result))));
+                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(Finding.split(result))),
+                    result.seconds());
         } else {
             scenario.addError(run.onReference(), result.message());
         }
