@@ -74,11 +74,15 @@ record GuaranteeSummary(List<RunSummary> results) {
                 : Optional.of(what + " in " + counted(runs.size(), "run") + GuaranteeText.allowedBy(permissions));
     }
 
-    /** Returns a line for each scenario with an allowed loss or allowed duplicates: the headline of one of its runs. */
+    /**
+     * Returns a line for each scenario with an allowed loss or allowed duplicates: the headline of one of its runs.
+     * That of a run with violations would describe those instead.
+     */
     Stream<String> allowed() {
         return ScenarioResults.of(results).stream().flatMap(scenario -> {
             List<RunSummary> damaged = scenario.results().stream()
-                    .filter(result -> result.guarantees().hasAllowedDamage())
+                    .filter(result -> result.guarantees().hasAllowedDamage()
+                            && result.violations().isEmpty())
                     .toList();
             return damaged.stream()
                     .filter(result -> result.directory().isPresent())
