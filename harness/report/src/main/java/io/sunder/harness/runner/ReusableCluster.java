@@ -24,7 +24,6 @@ import java.util.List;
 
 /** A cluster that is reused for a sequence of runs on the same topics. Not thread-safe. */
 public final class ReusableCluster implements AutoCloseable {
-    private final RunSettings settings;
     private final OngoingRuns runs;
     private final Interruption stop;
     private final RunDirectory home;
@@ -42,7 +41,6 @@ public final class ReusableCluster implements AutoCloseable {
      * @throws RuntimeException for the same reasons as when a run starts its own cluster
      */
     public ReusableCluster(RunSettings settings, OngoingRuns runs, RunDirectory first) {
-        this.settings = settings;
         this.runs = runs;
         this.home = RunDirectory.create(settings.store(), "cluster", Instant.now());
         this.stop = runs.enter();
