@@ -135,7 +135,13 @@ public final class BrokerNode {
         if (fromOffset != image.endOffset()) {
             return;
         }
-        records.forEach(image::apply);
+        for (MetadataRecord record : records) {
+            image.apply(record);
+            // A later record may create another topic with this name, which must not inherit the replicas.
+            if (started && record instanceof MetadataRecord.TopicRemoved) {
+                replicas.metadataChanged(image.drainChanged());
+            }
+        }
         if (started && !records.isEmpty()) {
             replicas.metadataChanged(image.drainChanged());
         }
