@@ -31,11 +31,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -130,7 +132,7 @@ public final class AgedTransactionalIds {
                 producerIds.put(id, await("no producer id was allocated", () -> newProducerId(broker)));
             }
         }
-        append(epoch, replicas.size());
+        awaitCommit(append(epoch, replicas.size()));
         replicas.values().forEach(order -> Collections.rotate(order, 1));
         KafkaAdministrator administrator = new KafkaAdministrator(admin, brokers.nodeIds(), System::nanoTime);
         await("no coordinator has loaded them", () -> {
@@ -176,7 +178,7 @@ public final class AgedTransactionalIds {
     }
 
     /** Like a coordinator, the producer has no producer id, so the log has the same kind of batches. */
-    private void append(short epoch, int partitions) throws InterruptedException {
+    private List<RecordMetadata> append(short epoch, int partitions) throws InterruptedException {
         Map<String, Object> properties = brokers.clientProperties();
         properties.put(ProducerConfig.CLIENT_ID_CONFIG, PRIVILEGED_CLIENT_ID);
         properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
@@ -190,12 +192,26 @@ public final class AgedTransactionalIds {
                     Utils.abs(id.hashCode()) % partitions,
                     key(id),
                     value(producerId, epoch, System.currentTimeMillis())))));
+            List<RecordMetadata> appended = new ArrayList<>();
             for (Future<RecordMetadata> result : results) {
-                result.get();
+                appended.add(result.get());
             }
+            return appended;
         } catch (ExecutionException e) {
             throw failure(TOPIC + " rejected a record: "
                     + Objects.requireNonNull(e.getCause()).getMessage());
+        }
+    }
+
+    /** A build may acknowledge records too early. The run should find that, instead of losing these in the election. */
+    private void awaitCommit(List<RecordMetadata> appended) throws InterruptedException {
+        for (RecordMetadata record : appended) {
+            TopicPartition partition = new TopicPartition(TOPIC, record.partition());
+            await(
+                    partition + " did not commit a record",
+                    () -> KafkaAdministrator.tryGet(admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                                    .partitionResult(partition))
+                            .filter(end -> end.offset() > record.offset()));
         }
     }
 
