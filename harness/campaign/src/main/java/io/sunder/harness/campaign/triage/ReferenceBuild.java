@@ -8,6 +8,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
+import java.time.Duration;
 import java.util.Optional;
 
 /** A second build of the broker, with which {@link Triage} compares new findings. */
@@ -34,11 +35,15 @@ public interface ReferenceBuild {
          */
         RunSummary prepare(RunSummary result);
 
-        /** Takes up the new findings of the journal. Returns how urgent the next run is, or empty if none is needed. */
-        Optional<Urgency> review();
+        /**
+         * Takes up the new findings of the journal. Returns how urgent the next run is, or empty if none is needed.
+         *
+         * @param savings the comparison of a scenario starts only if it could end within this time
+         */
+        Optional<Urgency> review(Duration savings);
 
-        /** Makes the most urgent run, and appends the answers that it changes to the journal. */
-        void runNext() throws InterruptedException;
+        /** Makes the run that {@link #review} has chosen, and appends the answers that it changes to the journal. */
+        void runNext(Duration savings) throws InterruptedException;
 
         /** Writes all evidence into the journal, and into the cache for the next job. */
         void save();

@@ -128,19 +128,39 @@ public final class Triage {
 
     /** Takes the most important step if there is time for it, and returns whether it did. */
     private boolean step(boolean paced, Duration followUpTime) throws InterruptedException {
-        Optional<Urgency> urgency = comparison.flatMap(ReferenceBuild.Session::review);
+        Duration savings = paced ? savings() : TimeBudget.UNLIMITED;
+        boolean pressing =
+                urgency(TimeBudget.UNLIMITED).filter(Urgency::isPressing).isPresent();
         DoublePredicate hasTime = share -> !paced || spent.compareTo(shareOf(budget.elapsed(), share)) < 0;
         if (budget.isExhausted() || runner.isStopped() || job.isOver() || !hasTime.test(SHARE)) {
             return false;
         }
-        if (urgency.filter(Urgency::isPressing).isEmpty() && followUps.takeNext(followUpTime)) {
+        if (!pressing && followUps.takeNext(followUpTime)) {
             return true;
         }
-        if (urgency.filter(next -> hasTime.test(next.share)).isEmpty()) {
+        // While a pressing comparison waits for more savings, no lesser one may spend them.
+        if (urgency(savings)
+                .filter(next -> next.isPressing() == pressing && hasTime.test(next.share))
+                .isEmpty()) {
             return false;
         }
-        comparison.orElseThrow().runNext();
+        comparison.orElseThrow().runNext(savings);
         return true;
+    }
+
+    private Optional<Urgency> urgency(Duration savings) {
+        return comparison.flatMap(session -> session.review(savings));
+    }
+
+    /**
+     * Returns the part of its share so far that triage has not used. Saving it for a cheaper finding is pointless once
+     * the rest of the budget is too short to spend it, so it is then unlimited.
+     */
+    private Duration savings() {
+        Duration left = shareOf(budget.limit(), SHARE).minus(spent);
+        return left.compareTo(budget.remaining()) >= 0
+                ? TimeBudget.UNLIMITED
+                : shareOf(budget.elapsed(), SHARE).minus(spent);
     }
 
     private Duration shareOf(Duration wallTime, double share) {

@@ -70,6 +70,9 @@ final class FakeHunt {
 
     final List<Scenario> reruns = new ArrayList<>();
 
+    /** The time that runs have taken beyond {@link #RUN_TIME}. */
+    Duration delay = Duration.ZERO;
+
     private final Path folder;
     private OngoingRuns runs = new OngoingRuns();
 
@@ -148,7 +151,7 @@ final class FakeHunt {
         runs = new OngoingRuns();
         episodes.clear();
         reruns.clear();
-        LongSupplier clock = () -> RUN_TIME.toNanos() * (episodes.size() + reruns.size());
+        LongSupplier clock = () -> RUN_TIME.toNanos() * (episodes.size() + reruns.size()) + delay.toNanos();
         RunExecutor ofEpisodes = (planned, created) -> {
             if (planned.key().seed() > lastEpisode) {
                 stop();

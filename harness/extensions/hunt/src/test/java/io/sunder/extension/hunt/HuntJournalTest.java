@@ -84,7 +84,7 @@ class HuntJournalTest {
         String before = "";
         int reruns = 0;
         for (int call = 1; call <= 12; call++) {
-            int lastRun = 2 + call * 5 % 11;
+            int lastRun = 38 + call * 5 % 11;
             CampaignReport report = hunt.run(run -> {
                 if (hunt.episodes.size() + hunt.reruns.size() == lastRun) {
                     hunt.stop();

@@ -96,6 +96,37 @@ class HuntTriageTest {
     }
 
     @Test
+    void aSlowScenarioLeavesTheTimeToAFasterOneThatIsFoundLater() throws Exception {
+        CampaignReport report = hunt.run(run -> {
+            long episode = episodeOf(run);
+            if (episode == 1) {
+                hunt.delay = hunt.delay.plus(RUN_TIME.multipliedBy(9));
+            }
+            return (episode == 1 || episode == 60) && !run.target().equals(RELEASE) ? found(exit(episode)) : VALID;
+        });
+
+        assertThat(section(report, "regression")).singleElement().asString().contains("episode 60");
+        assertThat(hunt.reruns.subList(0, 12)).allMatch(run -> episodeOf(run) == 60);
+        // What is left at the end goes to the slow one.
+        assertThat(hunt.reruns).anyMatch(run -> episodeOf(run) == 1);
+    }
+
+    @Test
+    void shrinkingOneRegressionDoesNotKeepASlowerOneFromBeingNamed() throws Exception {
+        CampaignReport report = hunt.run(run -> {
+            long episode = episodeOf(run);
+            if (episode == 2) {
+                hunt.delay = hunt.delay.plus(RUN_TIME);
+            }
+            // Episode 0 is a candidate of shrinking.
+            return episode <= 2 && !run.target().equals(RELEASE) ? found(exit(Math.max(1, episode))) : VALID;
+        });
+
+        assertThat(section(report, "regression")).hasSize(2);
+        assertThat(hunt.reruns.subList(0, 24)).noneMatch(run -> episodeOf(run) == 0);
+    }
+
+    @Test
     void oneBugWithConsequencesInSeveralTopicsIsOneRegression() throws Exception {
         List<AnomalyKind> consequences =
                 List.of(AnomalyKind.LOST_WRITE, AnomalyKind.DUPLICATE, AnomalyKind.NO_PROGRESS);
@@ -128,7 +159,7 @@ class HuntTriageTest {
 
     @Test
     void aHuntWhoseComparisonHasAddedAResultIsResumedWithTheSameSettingsOnly() throws Exception {
-        CampaignReport report = hunt.run(30, run -> {
+        CampaignReport report = hunt.run(60, run -> {
             boolean shown = episodeOf(run) == 1 && !run.target().equals(RELEASE);
             return shown ? found(exit(run.seed() == 1 ? 1 : 2)) : VALID;
         });

@@ -6,9 +6,13 @@ import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.time.Duration;
 
 /** Whether the build under test has introduced one finding of one result. Not thread-safe. */
 final class Question {
+
+    /** A regression needs about this many runs even if it shows every time. */
+    private static final int RUNS_OF_A_PROOF = 12;
 
     final RunKey key;
     final ComparedScenario scenario;
@@ -19,6 +23,9 @@ final class Question {
     final Origin origin;
 
     final long steps;
+
+    /** The duration of that run; 0 if its time counts for another job or result. */
+    private final double seconds;
 
     /** Whether it is a recognized bug that the reference's release has. It is then accepted until the runs object. */
     final boolean presumedOld;
@@ -44,6 +51,7 @@ final class Question {
         this.cause = cause;
         this.origin = result.origin().orElseThrow();
         this.steps = result.findings().triaged().steps();
+        this.seconds = result.seconds();
         this.presumedOld = presumedOld;
         this.carried = carried;
         this.hasRun = result.directory().isPresent();
@@ -53,6 +61,17 @@ final class Question {
     /** Returns how many violations of an anomaly a run has where this finding is. */
     long sizeIn(ComparedRun run, AnomalyKind anomaly) {
         return run.size(finding.manifestation()::equals, anomaly);
+    }
+
+    /** Returns whether the comparison of its scenario has begun, or could prove a regression within some time. */
+    boolean isAffordable(Duration time) {
+        return scenario.runsNow() > 0 || RUNS_OF_A_PROOF * seconds <= time.toSeconds();
+    }
+
+    /** Returns whether both findings come from one run, or are the same symptom in two runs of one scenario. */
+    boolean sharesItsProofWith(Question other) {
+        return key.equals(other.key)
+                || (scenario == other.scenario && finding.manifestation().equals(other.finding.manifestation()));
     }
 
     boolean isOwnSeedTried() {

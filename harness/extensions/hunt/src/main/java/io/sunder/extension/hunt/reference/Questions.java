@@ -5,6 +5,7 @@ import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,8 +32,8 @@ final class Questions {
     /** The evidence by which each cause has become a regression. */
     private final Map<FindingCause, FindingAttribution> regressions = new HashMap<>();
 
-    /** The first regression of each result. Further causes that the same runs prove are reported as part of it. */
-    private final Map<RunKey, FindingAttribution> named = new HashMap<>();
+    /** The questions that the runs of their own scenario have shown to be regressions, in that order. */
+    private final List<Question> proven = new ArrayList<>();
 
     private final String referenceName;
 
@@ -73,22 +74,17 @@ final class Questions {
      */
     Set<RunKey> answer() {
         Map<Question, ReferenceAnswer> answers = new LinkedHashMap<>();
-        for (Question question : all) {
-            if (question.answer != ReferenceAnswer.REGRESSION) {
-                Evidence evidence = evidence(question);
-                answers.put(question, evidence.answer());
-                if (evidence.answer() == ReferenceAnswer.REGRESSION) {
-                    FindingAttribution own = evidence.attribution(referenceName);
-                    regressions.putIfAbsent(
-                            question.cause,
-                            evidence.isOwnRegression() ? named.computeIfAbsent(question.key, unused -> own) : own);
-                }
-            }
-        }
+        all.stream()
+                .filter(question -> question.answer != ReferenceAnswer.REGRESSION)
+                .forEach(question -> answers.put(question, evidence(question).answer()));
+        answers.keySet().stream()
+                .filter(question -> answers.get(question) == ReferenceAnswer.REGRESSION)
+                .sorted(Comparator.comparing(question -> !evidence(question).isOwnRegression()))
+                .forEach(this::addRegression);
         Set<RunKey> changed = new LinkedHashSet<>();
         answers.forEach((question, own) -> {
-            boolean proven = own == ReferenceAnswer.PENDING && regressions.containsKey(question.cause);
-            ReferenceAnswer answer = proven ? ReferenceAnswer.REGRESSION : own;
+            boolean shared = own == ReferenceAnswer.PENDING && regressions.containsKey(question.cause);
+            ReferenceAnswer answer = shared ? ReferenceAnswer.REGRESSION : own;
             if (answer != question.answer) {
                 question.answer = answer;
                 changed.add(question.key);
@@ -98,10 +94,27 @@ final class Questions {
     }
 
     /**
+     * Makes a question's cause a regression. If the same runs have proved another cause, it is reported as that one.
+     */
+    private void addRegression(Question question) {
+        Evidence evidence = evidence(question);
+        Optional<Question> earlier = Optional.empty();
+        if (evidence.isOwnRegression()) {
+            earlier = proven.stream().filter(question::sharesItsProofWith).findFirst();
+            proven.add(question);
+        }
+        regressions.putIfAbsent(
+                question.cause,
+                earlier.map(other -> regressions.get(other.cause)).orElse(evidence.attribution(referenceName)));
+    }
+
+    /**
      * Returns the most urgent run, and of equally urgent ones that which is closest to a regression. A cause that keeps
      * showing only on the build under test rises in both respects, so it is finished before the next one starts.
+     *
+     * @param savings only questions that {@linkplain Question#isAffordable could be answered} in this time get a run
      */
-    Optional<Run> next() {
+    Optional<Run> next(Duration savings) {
         // One regression fails a result, so its other findings need no answer.
         Set<RunKey> failed = all.stream()
                 .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
@@ -113,7 +126,7 @@ final class Questions {
                 .map(question -> question.cause)
                 .collect(Collectors.toSet());
         return all.stream()
-                .filter(question -> !failed.contains(question.key))
+                .filter(question -> !failed.contains(question.key) && question.isAffordable(savings))
                 .flatMap(question -> evidence(question)
                         .urgency()
                         .map(urgency -> accompanying.contains(question.cause)

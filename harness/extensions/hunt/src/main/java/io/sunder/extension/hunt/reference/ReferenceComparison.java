@@ -27,6 +27,7 @@ import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -167,7 +168,12 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     @Override
-    public Optional<Urgency> review() {
+    public Optional<Urgency> review(Duration savings) {
+        answerNewFindings();
+        return questions.next(savings).map(Run::urgency);
+    }
+
+    private void answerNewFindings() {
         for (RunSummary result : journal.latest()) {
             if (!reviewed.contains(result.key())) {
                 ask(result, false);
@@ -176,7 +182,6 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         if (questions.stream().findAny().isPresent()) {
             publish(questions.answer());
         }
-        return questions.next().map(Run::urgency);
     }
 
     /** Adds a question for each finding of a result that has a first answer. */
@@ -217,8 +222,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     @Override
-    public void runNext() throws InterruptedException {
-        Run run = questions.next().orElseThrow();
+    public void runNext(Duration savings) throws InterruptedException {
+        Run run = questions.next(savings).orElseThrow();
         Question question = run.question();
         listener.triaging("comparing " + question.cause + ": "
                 + questions.evidence(question).describeRuns(reference.toString()));
@@ -294,7 +299,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
 
     @Override
     public void save() {
-        var unused = review();
+        answerNewFindings();
         questions.stream().map(question -> question.key).distinct().forEach(this::update);
         saveCache();
     }
