@@ -8,8 +8,7 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.Symptom;
 import io.sunder.harness.error.UsageException;
 import io.sunder.harness.run.plan.RunSettings;
-import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 
 /** A second build of the broker, with which {@link Triage} compares new findings. */
 public interface ReferenceBuild {
@@ -36,14 +35,9 @@ public interface ReferenceBuild {
         RunSummary prepare(RunSummary result);
 
         /**
-         * Takes up the new findings of the journal. Returns how urgent the next run is, or empty if none is needed.
-         *
-         * @param savings the comparison of a scenario starts only if it could end within this time
+         * Takes up the new findings of the journal, and returns the runs that they need next, the most urgent first.
          */
-        Optional<Urgency> review(Duration savings);
-
-        /** Makes the run that {@link #review} has chosen, and appends the answers that it changes to the journal. */
-        void runNext(Duration savings) throws InterruptedException;
+        List<ComparisonRun> review();
 
         /** Writes all evidence into the journal, and into the cache for the next job. */
         void save();

@@ -8,10 +8,12 @@ import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.TimeBudget;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.DoublePredicate;
+import java.util.function.BiPredicate;
 
 /**
  * Investigates the findings in the journal of a campaign or hunt, and appends what it learns to that journal. It takes
@@ -46,7 +48,9 @@ public final class Triage {
      */
     private final AtomicReference<Thread> owner = new AtomicReference<>();
 
+    private final Map<Urgency, Duration> spentOn = new EnumMap<>(Urgency.class);
     private Duration spent = Duration.ZERO;
+    private Duration endOfLastTurn = Duration.ZERO;
 
     /**
      * Creates the triage of one call of a job.
@@ -117,48 +121,53 @@ public final class Triage {
      * @param maxFollowUp the maximum time to shrink or to confirm one cause
      */
     private void takeSteps(boolean paced, Duration allowance, Duration maxFollowUp) throws InterruptedException {
+        Duration pause = budget.elapsed().minus(endOfLastTurn);
         boolean stepped = true;
         while (stepped) {
             Duration start = budget.elapsed();
             Duration time = Collections.min(List.of(maxFollowUp, allowance.minus(spent), budget.remaining()));
-            stepped = step(paced, time);
+            stepped = step(paced, time, paced ? savings(pause) : TimeBudget.UNLIMITED);
             spent = spent.plus(budget.elapsed().minus(start));
         }
+        endOfLastTurn = budget.elapsed();
     }
 
     /** Takes the most important step if there is time for it, and returns whether it did. */
-    private boolean step(boolean paced, Duration followUpTime) throws InterruptedException {
-        Duration savings = paced ? savings() : TimeBudget.UNLIMITED;
-        boolean pressing =
-                urgency(TimeBudget.UNLIMITED).filter(Urgency::isPressing).isPresent();
-        DoublePredicate hasTime = share -> !paced || spent.compareTo(shareOf(budget.elapsed(), share)) < 0;
-        if (budget.isExhausted() || runner.isStopped() || job.isOver() || !hasTime.test(SHARE)) {
+    private boolean step(boolean paced, Duration followUpTime, Duration savings) throws InterruptedException {
+        List<ComparisonRun> runs =
+                comparison.map(ReferenceBuild.Session::review).orElse(List.of());
+        BiPredicate<Duration, Double> isWithin =
+                (taken, share) -> !paced || taken.compareTo(shareOf(budget.elapsed(), share)) < 0;
+        if (budget.isExhausted() || runner.isStopped() || job.isOver() || !isWithin.test(spent, SHARE)) {
             return false;
         }
+        // While a pressing run waits for more savings, no lesser step may spend them.
+        boolean pressing = runs.stream().anyMatch(run -> run.urgency().isPressing());
         if (!pressing && followUps.takeNext(followUpTime)) {
             return true;
         }
-        // While a pressing comparison waits for more savings, no lesser one may spend them.
-        if (urgency(savings)
-                .filter(next -> next.isPressing() == pressing && hasTime.test(next.share))
-                .isEmpty()) {
-            return false;
+        Optional<ComparisonRun> next = runs.stream()
+                .filter(run -> run.urgency().isPressing() == pressing
+                        && run.savingsNeeded().compareTo(savings) <= 0)
+                .filter(run -> isWithin.test(spentOn.getOrDefault(run.urgency(), Duration.ZERO), run.urgency().share))
+                .findFirst();
+        if (next.isPresent()) {
+            Duration start = budget.elapsed();
+            next.get().execute();
+            spentOn.merge(next.get().urgency(), budget.elapsed().minus(start), Duration::plus);
         }
-        comparison.orElseThrow().runNext(savings);
-        return true;
-    }
-
-    private Optional<Urgency> urgency(Duration savings) {
-        return comparison.flatMap(session -> session.review(savings));
+        return next.isPresent();
     }
 
     /**
      * Returns the part of its share so far that triage has not used. Saving it for a cheaper finding is pointless once
-     * the rest of the budget is too short to spend it, so it is then unlimited.
+     * the budget after the next turn is too short to spend it, so it is then unlimited.
+     *
+     * @param pause the expected time until the next turn
      */
-    private Duration savings() {
+    private Duration savings(Duration pause) {
         Duration left = shareOf(budget.limit(), SHARE).minus(spent);
-        return left.compareTo(budget.remaining()) >= 0
+        return left.compareTo(budget.remaining().minus(pause)) >= 0
                 ? TimeBudget.UNLIMITED
                 : shareOf(budget.elapsed(), SHARE).minus(spent);
     }

@@ -9,11 +9,11 @@ public enum Urgency {
     /** The first runs, which show whether the finding repeats. */
     FIRST(Triage.SHARE),
     /** Nothing hints at a regression. The smaller share saves time for later findings. */
-    PENDING(0.2),
+    PENDING(0.15),
     /** It is a recognized bug, whose rate is still being compared. A hunt meets a dozen of them. */
     PRESUMED(0.05);
 
-    /** Such a run starts only while triage has taken less than this part of the job's time so far. */
+    /** Such a run starts only while those like it have taken less than this part of the job's time so far. */
     final double share;
 
     Urgency(double share) {

@@ -69,9 +69,15 @@ public final class Hunt implements AutoCloseable {
         this.runs = runs;
         this.console = console;
         Path path = settings.directory();
-        boolean isHunt = ShardFile.read(path).flatMap(ShardFile::hunted).isPresent();
+        Optional<ShardFile> saved = ShardFile.read(path);
+        boolean isHunt = saved.flatMap(ShardFile::hunted).isPresent();
         if (!isHunt && directory.results().exists()) {
             throw new UsageException(path + " has files that no hunt wrote; choose another directory with --folder");
+        }
+        int written = saved.map(file -> file.ended().orElse(0)).orElse(0);
+        if (directory.results().read().size() < written) {
+            throw new UsageException("the journal in " + path + " has lost some of its " + written
+                    + " lines, and perhaps a finding; restore it, or choose another directory with --folder");
         }
         directory.runs().requireOwnership(isHunt);
         shardFile = new ShardFile(

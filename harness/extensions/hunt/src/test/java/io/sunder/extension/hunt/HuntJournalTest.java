@@ -2,12 +2,15 @@ package io.sunder.extension.hunt;
 
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.extension.hunt.FakeHunt.Outcome;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.decision.Result;
+import io.sunder.harness.error.RunException;
+import io.sunder.harness.error.UsageException;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.nio.file.Files;
@@ -74,6 +77,34 @@ class HuntJournalTest {
         buggy.run(20, episode -> LOSS_WITHOUT_RUN);
 
         assertThat(buggy.episodes).isEqualTo(clean.episodes);
+    }
+
+    @Test
+    void anEpisodeThatIsRepeatedAfterAHarnessErrorIsCompared() throws Exception {
+        FakeHunt hunt = new FakeHunt(folder.resolve("hunt")).comparing(folder.resolve("cache"));
+        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(80);
+        hunt.run(3, run -> {
+            if (run.seed() == 2) {
+                throw new RunException("no port is free");
+            }
+            return VALID;
+        });
+
+        CampaignReport report = hunt.run(run ->
+                !run.target().equals(FakeHunt.RELEASE) && (run.seed() == 2 || run.seed() > 1_000) ? LOSS : VALID);
+
+        assertThat(report.decision().firstLine()).contains("episode 2 shows a regression");
+    }
+
+    @Test
+    void aJournalThatHasLostLinesIsNotContinued() throws Exception {
+        FakeHunt hunt = new FakeHunt(folder.resolve("hunt"));
+        hunt.budget = FakeHunt.RUN_TIME.multipliedBy(3);
+        hunt.run(run -> run.seed() == 3 ? LOSS : VALID);
+        Path file = folder.resolve("hunt/results.jsonl");
+        Files.write(file, Files.readAllLines(file).subList(0, 2));
+
+        assertThatThrownBy(hunt::open).isInstanceOf(UsageException.class).hasMessageContaining("has lost");
     }
 
     @Test

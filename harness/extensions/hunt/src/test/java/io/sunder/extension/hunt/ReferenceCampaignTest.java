@@ -548,6 +548,32 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void aResumedCampaignComparesARecognizedBugThatWasOnlyPresumed() throws Exception {
+        budget = RUN_TIME;
+        expect(run(always(ofKnownBug()), VALID), Result.PASSED, "only presumed");
+
+        budget = TimeBudget.UNLIMITED;
+        expect(run(always(ofKnownBug()), VALID), Result.FAILED, "regression: " + KNOWN_BUG);
+    }
+
+    @Test
+    void aRecognizedBugThatWasARegressionIsNotPresumedOnTheNextBuild() throws Exception {
+        expect(run(always(ofKnownBug()), VALID), Result.FAILED, "regression: " + KNOWN_BUG);
+
+        folder = "next";
+        seeds = "2";
+        try (Stream<Path> files = Files.walk(directory.resolve(cache))) {
+            // The cached runs of the build were made with other jars.
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, Files.readString(file).replaceAll("(\"build\" ?: ?\")", "$1older "));
+            }
+        }
+        Behaviour inEveryOtherRerun = onlyFreshSeeds(every(2, always(ofKnownBug())));
+        expect(run(inEveryOtherRerun, VALID), Result.FAILED, "regression: " + KNOWN_BUG);
+        assertThat(executed).hasSizeGreaterThan(6);
+    }
+
+    @Test
     void aFindingFailsIfTheReferenceCannotRunItsScenario() throws Exception {
         CampaignReport report = run(always(LOST_WRITE), run -> {
             throw new ScenarioException("a", "share groups are not supported");

@@ -14,6 +14,9 @@ final class Question {
     /** A regression needs about this many runs even if it shows every time. */
     private static final int RUNS_OF_A_PROOF = 12;
 
+    /** A recognized bug usually needs only one run on each build. */
+    private static final int RUNS_OF_A_PROBE = 2;
+
     final RunKey key;
     final ComparedScenario scenario;
     final FindingCause cause;
@@ -63,9 +66,10 @@ final class Question {
         return run.size(finding.manifestation()::equals, anomaly);
     }
 
-    /** Returns whether the comparison of its scenario has begun, or could prove a regression within some time. */
-    boolean isAffordable(Duration time) {
-        return scenario.runsNow() > 0 || RUNS_OF_A_PROOF * seconds <= time.toSeconds();
+    /** Returns the time of the runs that its answer needs at least, or zero if its scenario has had one. */
+    Duration savingsNeeded() {
+        int runs = presumedOld ? RUNS_OF_A_PROBE : RUNS_OF_A_PROOF;
+        return scenario.runsNow() > 0 ? Duration.ZERO : Duration.ofMillis(Math.round(runs * seconds * 1_000));
     }
 
     /** Returns whether both findings come from one run, or are the same symptom in two runs of one scenario. */

@@ -5,7 +5,6 @@ import io.sunder.harness.campaign.runs.FindingCause;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.triage.Urgency;
 import io.sunder.harness.decision.ReferenceAnswer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -109,12 +108,11 @@ final class Questions {
     }
 
     /**
-     * Returns the most urgent run, and of equally urgent ones that which is closest to a regression. A cause that keeps
-     * showing only on the build under test rises in both respects, so it is finished before the next one starts.
-     *
-     * @param savings only questions that {@linkplain Question#isAffordable could be answered} in this time get a run
+     * Returns the next run of each open question: the most urgent first, and of equally urgent ones that which is
+     * closest to a regression. A cause that keeps showing only on the build under test rises in both respects, so it is
+     * finished before the next one starts.
      */
-    Optional<Run> next(Duration savings) {
+    List<Run> next() {
         // One regression fails a result, so its other findings need no answer.
         Set<RunKey> failed = all.stream()
                 .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
@@ -126,7 +124,7 @@ final class Questions {
                 .map(question -> question.cause)
                 .collect(Collectors.toSet());
         return all.stream()
-                .filter(question -> !failed.contains(question.key) && question.isAffordable(savings))
+                .filter(question -> !failed.contains(question.key))
                 .flatMap(question -> evidence(question)
                         .urgency()
                         .map(urgency -> accompanying.contains(question.cause)
@@ -134,7 +132,11 @@ final class Questions {
                                 : urgency)
                         .map(urgency -> run(question, urgency))
                         .stream())
-                .min(Comparator.comparing(Run::urgency).thenComparingDouble(this::rank));
+                .map(run -> Map.entry(run, rank(run)))
+                .sorted(Map.Entry.<Run, Double>comparingByKey(Comparator.comparing(Run::urgency))
+                        .thenComparing(Map.Entry.comparingByValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Findings without a sign of a regression take turns. */

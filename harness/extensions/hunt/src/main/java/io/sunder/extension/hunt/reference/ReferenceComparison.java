@@ -16,6 +16,7 @@ import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
+import io.sunder.harness.campaign.triage.ComparisonRun;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.campaign.triage.TriagedJob;
 import io.sunder.harness.campaign.triage.Urgency;
@@ -55,7 +56,9 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     /** The scenarios of the questions, by their fingerprints. */
     private final Map<String, ComparedScenario> scenarios = new LinkedHashMap<>();
 
-    /** The results that have their questions, or that an earlier call has decided. */
+    /**
+     * The results that have their questions, or that an earlier call has decided. One without a verdict is repeated.
+     */
     private final Set<RunKey> reviewed = new HashSet<>();
 
     /** The time of the runs for each result that the journal does not have yet. */
@@ -75,10 +78,13 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         this.listener = listener;
         this.cache = ReferenceCache.read(reference.cacheFile(job.name()));
         this.questions = new Questions(reference.toString());
+        Set<ReferenceAnswer> open =
+                Set.of(ReferenceAnswer.PENDING, ReferenceAnswer.PRESUMED, ReferenceAnswer.REGRESSION);
         journal.latest().stream()
+                .filter(RunSummary::hasVerdict)
                 .filter(result -> result.findings().attributions().stream()
                         .map(FindingAttribution::kind)
-                        .noneMatch(Set.of(ReferenceAnswer.PENDING, ReferenceAnswer.REGRESSION)::contains))
+                        .noneMatch(open::contains))
                 .forEach(decided -> reviewed.add(decided.key()));
         for (Entry entry : cache.scenarios()) {
             entry.pending().stream().map(ResultFile::fromJson).forEach(earlier -> carry(earlier, entry.fingerprint()));
@@ -168,14 +174,37 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     @Override
-    public Optional<Urgency> review(Duration savings) {
+    public List<ComparisonRun> review() {
         answerNewFindings();
-        return questions.next(savings).map(Run::urgency);
+        return questions.next().stream().<ComparisonRun>map(Offer::new).toList();
+    }
+
+    private final class Offer implements ComparisonRun {
+        private final Run run;
+
+        Offer(Run run) {
+            this.run = run;
+        }
+
+        @Override
+        public Urgency urgency() {
+            return run.urgency();
+        }
+
+        @Override
+        public Duration savingsNeeded() {
+            return run.question().savingsNeeded();
+        }
+
+        @Override
+        public void execute() throws InterruptedException {
+            sample(run);
+        }
     }
 
     private void answerNewFindings() {
         for (RunSummary result : journal.latest()) {
-            if (!reviewed.contains(result.key())) {
+            if (result.hasVerdict() && !reviewed.contains(result.key())) {
                 ask(result, false);
             }
         }
@@ -202,11 +231,15 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                     .filter(part -> part.manifestation().equals(finding.manifestation()))
                     .map(Part::group)
                     .toList();
-            boolean presumedOld = groups.stream().allMatch(group -> reference.hasBugOf(group, result));
+            FindingAttribution saved =
+                    result.findings().attribution(groups.get(0)).orElseThrow();
+            // Once runs have cast doubt on a recognized bug, only further runs can accept it again.
+            boolean presumedOld = saved.kind() != ReferenceAnswer.PENDING
+                    && groups.stream().allMatch(group -> reference.hasBugOf(group, result));
             questions.add(
                     new Question(
                             result, scenario, FindingCause.of(groups.get(0), result), finding, presumedOld, carried),
-                    result.findings().attribution(groups.get(0)).orElseThrow());
+                    saved);
         }
     }
 
@@ -221,9 +254,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         });
     }
 
-    @Override
-    public void runNext(Duration savings) throws InterruptedException {
-        Run run = questions.next(savings).orElseThrow();
+    private void sample(Run run) throws InterruptedException {
         Question question = run.question();
         listener.triaging("comparing " + question.cause + ": "
                 + questions.evidence(question).describeRuns(reference.toString()));
