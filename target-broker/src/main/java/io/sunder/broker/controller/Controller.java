@@ -295,7 +295,7 @@ public final class Controller {
         return decided(Errors.NONE);
     }
 
-    /** Reassigns a partition: adds the target replicas, and removes the others once all targets are in the ISR. */
+    /** Reassigns a partition: adds the target replicas, and removes the others once the move can complete. */
     public Decision<Errors> reassign(TopicPartition id, List<Integer> target) {
         Optional<PartitionRegistration> existing = image.partition(id);
         if (existing.isEmpty()) {
@@ -342,14 +342,23 @@ public final class Controller {
         return decided(Errors.NONE);
     }
 
-    /** Completes a reassignment once all target replicas are in the ISR. */
+    /**
+     * Completes a reassignment once the added replicas are in the ISR (KAFKA-19975). If the replication factor falls,
+     * all target replicas must be (KAFKA-15665).
+     */
     private PartitionRegistration maybeCompleteReassignment(PartitionRegistration state) {
-        if (state.target().isEmpty() || !state.isr().containsAll(state.target())) {
-            return state;
-        }
         List<Integer> isr =
                 state.isr().stream().filter(state.target()::contains).toList();
-        PartitionRegistration moved = elections.maybeElectLeader(state, isr, List.of(), state.target()::contains);
+        boolean shrinks = state.target().size() < state.original().size();
+        boolean waits = state.target().stream()
+                .anyMatch(replica ->
+                        !isr.contains(replica) && (shrinks || !state.original().contains(replica)));
+        if (isr.isEmpty() || waits) {
+            return state;
+        }
+        List<Integer> eligible =
+                state.eligible().stream().filter(state.target()::contains).toList();
+        PartitionRegistration moved = elections.maybeElectLeader(state, isr, eligible, state.target()::contains);
         return moved.withReplicas(state.target());
     }
 

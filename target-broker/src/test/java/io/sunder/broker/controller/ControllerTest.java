@@ -179,6 +179,19 @@ class ControllerTest {
     }
 
     @Test
+    void aReassignmentWaitsForAKeptReplicaOnlyIfTheReplicationFactorFalls() {
+        join(4, "first-4", -1, 0);
+        keep(controller.fence(3));
+        keep(controller.reassign(ORDERS, List.of(1, 3)));
+        assertEquals(List.of(1, 3), state().target());
+
+        keep(controller.reassign(ORDERS, List.of(1, 3, 4)));
+        keep(controller.alterIsr(change(1, List.of(1, 2, 4))));
+        assertEquals(List.of(1, 3, 4), state().replicas());
+        assertEquals(List.of(1, 4), state().isr());
+    }
+
+    @Test
     void cancellingAReassignmentRestoresTheOriginalReplicas() {
         join(4, "first-4", -1, 0);
         assertEquals(Errors.NO_REASSIGNMENT_IN_PROGRESS, keep(controller.cancelReassignment(ORDERS)));
