@@ -1,7 +1,7 @@
 name: kafka-19522
 about: >
   KAFKA-19522: the last known leader is elected when it registers, while it is still fenced, and dies again. The other
-  replicas must wait for its session to end. Only max-unavailable shows it.
+  replicas must wait for its session to end.
 target: kafka:4.0.0
 features: {eligible.leader.replicas.version: 1}
 properties: {broker.session.timeout.ms: 15000}
@@ -25,5 +25,5 @@ reproduces:
   ticket: KAFKA-19522
   releases: [4.0.0]
   unaffected: kafka:4.1.0
-  anomalies: [unavailable]
-  step: although the limit is
+  anomalies: [ineligible-leader, unavailable]
+  step: elected broker .* although it was fenced

@@ -153,6 +153,12 @@ public final class EntryText {
                 String.join(" ", step.partitions()));
     }
 
+    private static String reassignment(MetadataChange.Reassignment reassignment) {
+        return join(
+                reassignment.adding().isEmpty() ? "" : "adding " + reassignment.adding(),
+                reassignment.removing().isEmpty() ? "" : "removing " + reassignment.removing());
+    }
+
     private static String state(MetadataChange.State state) {
         if (state instanceof MetadataChange.Partition partition) {
             return partition.partition() + ": "
@@ -160,7 +166,11 @@ public final class EntryText {
                             partition.leader() < 0 ? "no leader" : "leader " + partition.leader(),
                             isr(partition.isr(), partition.leaderEpoch(), partition.partitionEpoch()),
                             partition.elr().isEmpty() ? "" : "ELR " + partition.elr(),
-                            partition.recovering() ? "recovering" : "");
+                            partition.recovering() ? "recovering" : "",
+                            partition
+                                    .reassignment()
+                                    .map(EntryText::reassignment)
+                                    .orElse(""));
         } else if (state instanceof MetadataChange.Broker broker) {
             String status = broker.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
             return "broker " + broker.broker() + " is " + status + ", broker epoch " + broker.brokerEpoch();

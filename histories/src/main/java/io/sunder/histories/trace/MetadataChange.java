@@ -3,6 +3,7 @@ package io.sunder.histories.trace;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A committed record of the metadata log, decoded from the Fetch responses of the controllers. Each record appears
@@ -35,6 +36,7 @@ public record MetadataChange(
      * @param leader -1 if there is none
      * @param elr the eligible leader replicas (KIP-966)
      * @param recovering whether the leader recovery state is RECOVERING, as after an unclean election (KIP-704)
+     * @param reassignment empty if the trace does not record reassignments
      */
     public record Partition(
             String partition,
@@ -45,13 +47,34 @@ public record MetadataChange(
             List<Integer> isr,
             List<Integer> elr,
             List<Integer> lastKnownElr,
-            boolean recovering)
+            boolean recovering,
+            Optional<Reassignment> reassignment)
             implements State {
         /** Returns the same state under another name of the partition. */
         public Partition named(String name) {
             return new Partition(
-                    name, leader, leaderEpoch, partitionEpoch, replicas, isr, elr, lastKnownElr, recovering);
+                    name,
+                    leader,
+                    leaderEpoch,
+                    partitionEpoch,
+                    replicas,
+                    isr,
+                    elr,
+                    lastKnownElr,
+                    recovering,
+                    reassignment);
         }
+    }
+
+    /**
+     * The reassignment of a partition that is in progress (KIP-455). The partition's replicas include both lists.
+     *
+     * @param adding the replicas that a cancellation would remove
+     * @param removing the replicas that the completion will remove
+     */
+    public record Reassignment(List<Integer> adding, List<Integer> removing) {
+        /** No reassignment is in progress. */
+        public static final Reassignment NONE = new Reassignment(List.of(), List.of());
     }
 
     /** The registration of a broker. A new broker epoch means that the broker registered again. */

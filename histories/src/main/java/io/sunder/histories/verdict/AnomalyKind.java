@@ -86,6 +86,21 @@ public enum AnomalyKind implements AnomalySelector {
             "a coordinator rejected the id that replaced an exhausted producer id"),
     DUAL_LEADERSHIP(
             REPLICATION, Subject.TRACE, "dual-leadership", "two brokers acted as the leader in one leader epoch"),
+    INELIGIBLE_LEADER(
+            REPLICATION,
+            Subject.TRACE,
+            "ineligible-leader",
+            "the controller elected a broker that was fenced or shutting down"),
+    PREMATURE_REASSIGNMENT(
+            REPLICATION,
+            Subject.TRACE,
+            "premature-reassignment",
+            "a reassignment completed before its replicas were in sync"),
+    STALLED_REASSIGNMENT(
+            AVAILABILITY,
+            Subject.TRACE,
+            "stalled-reassignment",
+            "a reassignment never completed, although its replicas were in sync"),
     LOST_WRITE(DURABILITY, "lost-write", "an acknowledged record is missing from the log"),
     VANISHED_READ(DURABILITY, "vanished-read", "a record that was read is missing from a later complete read"),
     INCONSISTENT_OFFSETS(CONSISTENT_READS, "inconsistent-offsets", "two different values have the same offset"),

@@ -73,16 +73,27 @@ public final class TraceBuilder {
 
     /** Adds a state of the partition with the next partition epoch. */
     public MetadataChange state(int leader, int leaderEpoch, Integer... isr) {
+        return state(List.of(1, 2, 3), Optional.of(MetadataChange.Reassignment.NONE), leader, leaderEpoch, isr);
+    }
+
+    /** Adds a state with other replicas, or with a reassignment. */
+    public MetadataChange state(
+            List<Integer> replicas,
+            Optional<MetadataChange.Reassignment> reassignment,
+            int leader,
+            int leaderEpoch,
+            Integer... isr) {
         return metadata(new MetadataChange.Partition(
                 partition,
                 leader,
                 leaderEpoch,
                 ++partitionEpoch,
-                List.of(1, 2, 3),
+                replicas,
                 List.of(isr),
                 List.of(),
                 List.of(),
-                false));
+                false,
+                reassignment));
     }
 
     public MetadataChange metadata(MetadataChange.State state) {

@@ -48,7 +48,7 @@ public final class InvariantCheck {
 
         try {
             TraceSummary summary = reading.get();
-            monitor.finish();
+            monitor.finish(summary);
             reportCoverage(run.trace(), summary, monitor, report);
         } catch (HistoryException e) {
             // The checksum also holds for a trace with entries that only another release can parse.

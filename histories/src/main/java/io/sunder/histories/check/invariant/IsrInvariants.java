@@ -236,11 +236,7 @@ final class IsrInvariants {
         return joiners(partition.logged().isr(), state.isr())
                 .flatMap(member -> partition.run().registration(member).stream())
                 .filter(broker -> broker.state().status() != Status.ACTIVE)
-                .map(broker -> ineligible(
-                        change,
-                        broker.state().broker(),
-                        broker,
-                        broker.state().status() == Status.SHUTTING_DOWN ? "it was shutting down" : "it was fenced"))
+                .map(broker -> ineligible(change, broker.state().broker(), broker, broker.whyInactive()))
                 .findFirst();
     }
 

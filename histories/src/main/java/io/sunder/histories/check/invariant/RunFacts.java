@@ -29,7 +29,12 @@ import java.util.stream.Stream;
 /** The facts that all partitions share: the faults and contracts of the history, and the brokers in the metadata. */
 final class RunFacts {
     /** The registration of a broker, with the sequence number of its last change and the events before that. */
-    record Registration(MetadataChange.Broker state, long sequence, long eventsBefore) {}
+    record Registration(MetadataChange.Broker state, long sequence, long eventsBefore) {
+        /** Describes the status of a broker that is not active, as a clause. */
+        String whyInactive() {
+            return state.status() == MetadataChange.Status.SHUTTING_DOWN ? "it was shutting down" : "it was fenced";
+        }
+    }
 
     private static final int FIRST_FETCH_VERSION_WITH_BROKER_EPOCH = 15;
     private static final String LAG_TIME = "replica.lag.time.max.ms";

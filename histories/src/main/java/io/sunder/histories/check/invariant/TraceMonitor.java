@@ -18,6 +18,7 @@ import io.sunder.histories.trace.TraceEntry;
 import io.sunder.histories.trace.TraceGap;
 import io.sunder.histories.trace.TraceMessage;
 import io.sunder.histories.trace.TraceMessage.Handling;
+import io.sunder.histories.trace.TraceSummary;
 import io.sunder.histories.trace.TransactionApi;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +51,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private final RunFacts run;
     private final long events;
     private final ProducerIdRotations rotations;
+    private final ControllerInvariants controller;
     private final Map<String, PartitionMonitor> partitions = new HashMap<>();
     private final FollowerSessions followers = new FollowerSessions(this::onFollowerFetch);
     private final Map<String, Integer> partitionCounts = new HashMap<>();
@@ -65,10 +67,12 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     private Optional<TraceGap> missedWrite = Optional.empty();
     private long followerFetches;
     private boolean hasFollowers;
+    private boolean skippedEntries;
 
     TraceMonitor(HistoryIndex history) {
         this.run = new RunFacts(history);
         this.rotations = new ProducerIdRotations(run, id -> coordinatorLog(TRANSACTION_STATE, id));
+        this.controller = new ControllerInvariants(run);
         this.events = history.summary().events();
     }
 
@@ -81,7 +85,8 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     List<Anomaly> violations(Set<String> unavailable) {
         Stream<Anomaly> ofPartitions = Stream.concat(deletedPartitions.stream(), partitions.values().stream())
                 .flatMap(partition -> partition.violations(unavailable));
-        return Stream.concat(ofPartitions, rotations.violation().stream())
+        return Stream.of(ofPartitions, controller.violations(), rotations.violation().stream())
+                .flatMap(found -> found)
                 .filter(unused -> followerFetches > 0)
                 .sorted(BY_STEP)
                 .toList();
@@ -130,7 +135,11 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     public void accept(TraceEntry entry) {
         // A history that is still being written may lack the faults that explain a later entry.
         if (gap.isPresent() || entry.eventsBefore() > events) {
+            skippedEntries = true;
             return;
+        }
+        if (entry instanceof TraceMessage) {
+            controller.onBatchEnd();
         }
         if (entry instanceof MetadataChange change) {
             onMetadata(change);
@@ -151,8 +160,12 @@ final class TraceMonitor implements Consumer<TraceEntry> {
     }
 
     /** Completes the check after the last entry. */
-    void finish() {
+    void finish(TraceSummary summary) {
         followers.touchAll();
+        if (gap.isEmpty() && !skippedEntries && summary.earlyEnd().isEmpty()) {
+            controller.onBatchEnd();
+            controller.onRunEnd();
+        }
     }
 
     private void onMetadata(MetadataChange change) {
@@ -170,8 +183,10 @@ final class TraceMonitor implements Consumer<TraceEntry> {
             partitions.computeIfAbsent(
                     state.partition(), name -> new PartitionMonitor(new TracedPartition(run, named, existed)));
             active(state.partition()).ifPresent(partition -> partition.onLoggedState(change, named));
+            controller.onPartition(change, named);
         } else if (change.state() instanceof MetadataChange.Broker broker) {
             run.onBroker(broker, change);
+            controller.onBroker(broker);
         } else if (change.state() instanceof MetadataChange.Config config) {
             run.onConfig(config);
         } else if (change.state() instanceof MetadataChange.DeletedTopic deleted) {
@@ -189,6 +204,7 @@ final class TraceMonitor implements Consumer<TraceEntry> {
                 .filter(name -> HeaderTopic.nameOf(name).equals(topic))
                 .toList();
         names.forEach(name -> Objects.requireNonNull(partitions.get(name)).onDeleted());
+        names.forEach(name -> controller.onDeleted(historyName(name)));
         if (run.isDeletionRequested(historyName(topic + "-0"), event)) {
             names.forEach(name -> deletedPartitions.add(partitions.remove(name)));
             incarnations.put(topic, incarnations.getOrDefault(topic, 1) + 1);

@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,7 +195,16 @@ class InvariantCheckTest extends TracedRun {
         commitTen(2, 3);
         trace.at(1_000, 1).metadata(new MetadataChange.DeletedTopic("orders"));
         trace.metadata(new MetadataChange.Partition(
-                "orders-0", 1, 0, 0, List.of(1, 2, 3), List.of(1, 2, 3), List.of(), List.of(), false));
+                "orders-0",
+                1,
+                0,
+                0,
+                List.of(1, 2, 3),
+                List.of(1, 2, 3),
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty()));
         trace.fetch(2, 1, 0, 0, -1);
         assertLegal();
 

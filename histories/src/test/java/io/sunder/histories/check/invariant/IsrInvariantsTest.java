@@ -9,6 +9,7 @@ import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.MetadataChange.Status;
 import io.sunder.histories.trace.TraceMessage;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,7 +123,7 @@ class IsrInvariantsTest extends TracedRun {
     @Test
     void theRecordThatCompletesAReassignmentEndsTheExcuseOfAFormerReplica() {
         trace.metadata(new MetadataChange.Partition(
-                "orders-0", 1, 0, 0, List.of(1, 2), List.of(1, 2), List.of(), List.of(), false));
+                "orders-0", 1, 0, 0, List.of(1, 2), List.of(1, 2), List.of(), List.of(), false, Optional.empty()));
         trace.state(1, 0, 1, 2);
         trace.fetched(fetchOfThird(7, 0), 10, batch(0, 9, 0));
         trace.fetched(fetchOfThird(7, 10), 10);

@@ -133,7 +133,16 @@ class LogInvariantsTest extends TracedRun {
         commitOnAll();
         for (List<Integer> replicas : List.of(List.of(1, 2), List.of(1, 2, 3))) {
             trace.metadata(new MetadataChange.Partition(
-                    "orders-0", 1, 1, replicas.size(), replicas, List.of(1, 2), List.of(), List.of(), false));
+                    "orders-0",
+                    1,
+                    1,
+                    replicas.size(),
+                    replicas,
+                    List.of(1, 2),
+                    List.of(),
+                    List.of(),
+                    false,
+                    Optional.empty()));
         }
         trace.fetch(3, 1, 0, 1, -1);
         assertLegal();

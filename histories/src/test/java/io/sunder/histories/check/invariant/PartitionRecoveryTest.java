@@ -11,6 +11,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +92,7 @@ class PartitionRecoveryTest extends TracedRun {
     void anEligibleLeaderReplicaCanStillBeAffected() {
         trace.fetch(2, 1, 0, 0, -1);
         trace.metadata(new MetadataChange.Partition(
-                "orders-0", 1, 0, 1, List.of(1, 2, 3), List.of(1, 3), List.of(2), List.of(), false));
+                "orders-0", 1, 0, 1, List.of(1, 2, 3), List.of(1, 3), List.of(2), List.of(), false, Optional.empty()));
         confirmTen(3, 3);
 
         assertThat(replication()).contains("did not resume");

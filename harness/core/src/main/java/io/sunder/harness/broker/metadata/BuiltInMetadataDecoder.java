@@ -1,6 +1,7 @@
 package io.sunder.harness.broker.metadata;
 
 import io.sunder.histories.trace.MetadataChange;
+import io.sunder.histories.trace.MetadataChange.Reassignment;
 import io.sunder.histories.trace.MetadataChange.Status;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -62,12 +64,26 @@ public final class BuiltInMetadataDecoder implements MetadataDecoder {
         List<Integer> replicas = ids(in);
         List<Integer> isr = ids(in);
         List<Integer> elr = ids(in);
-        in.skipNBytes((long) Integer.BYTES * in.readInt()); // the target of a reassignment
-        in.skipNBytes((long) Integer.BYTES * in.readInt()); // the replicas before it
+        List<Integer> target = ids(in);
+        List<Integer> original = ids(in);
+        Reassignment reassignment = target.isEmpty()
+                ? Reassignment.NONE
+                : new Reassignment(
+                        replicas.stream().filter(id -> !original.contains(id)).toList(),
+                        replicas.stream().filter(id -> !target.contains(id)).toList());
         int lastLeader = in.readInt();
         List<Integer> lastKnown = lastLeader < 0 ? List.of() : List.of(lastLeader);
         return new MetadataChange.Partition(
-                partition.toString(), leader, leaderEpoch, partitionEpoch, replicas, isr, elr, lastKnown, false);
+                partition.toString(),
+                leader,
+                leaderEpoch,
+                partitionEpoch,
+                replicas,
+                isr,
+                elr,
+                lastKnown,
+                false,
+                Optional.of(reassignment));
     }
 
     private static List<Integer> ids(DataInputStream in) throws IOException {

@@ -3,6 +3,7 @@ package io.sunder.harness.broker.metadata;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.histories.trace.MetadataChange;
 import io.sunder.histories.trace.MetadataChange.Broker;
+import io.sunder.histories.trace.MetadataChange.Reassignment;
 import io.sunder.histories.trace.MetadataChange.Status;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -119,13 +120,19 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
                 List.copyOf(created.isr()),
                 orElse(created.eligibleLeaderReplicas(), List.of()),
                 orElse(created.lastKnownElr(), List.of()),
-                created.leaderRecoveryState() == RECOVERING);
+                created.leaderRecoveryState() == RECOVERING,
+                Optional.of(new Reassignment(
+                        List.copyOf(created.addingReplicas()), List.copyOf(created.removingReplicas()))));
     }
 
     /** Applies a change like Kafka's {@code PartitionRegistration.merge}: a null field is unchanged. */
     private static MetadataChange.Partition merge(MetadataChange.Partition state, PartitionChangeRecord change) {
         boolean sameEpoch = change.leader() == NO_LEADER_CHANGE;
         byte recovery = change.leaderRecoveryState();
+        Optional<Reassignment> reassignment = state.reassignment()
+                .map(before -> new Reassignment(
+                        orElse(change.addingReplicas(), before.adding()),
+                        orElse(change.removingReplicas(), before.removing())));
         return new MetadataChange.Partition(
                 state.partition(),
                 sameEpoch ? state.leader() : change.leader(),
@@ -135,7 +142,8 @@ public final class KafkaMetadataDecoder implements MetadataDecoder {
                 orElse(change.isr(), state.isr()),
                 orElse(change.eligibleLeaderReplicas(), state.elr()),
                 orElse(change.lastKnownElr(), state.lastKnownElr()),
-                recovery == NO_RECOVERY_CHANGE ? state.recovering() : recovery == RECOVERING);
+                recovery == NO_RECOVERY_CHANGE ? state.recovering() : recovery == RECOVERING,
+                reassignment);
     }
 
     private static List<Integer> orElse(@Nullable List<Integer> ids, List<Integer> otherwise) {

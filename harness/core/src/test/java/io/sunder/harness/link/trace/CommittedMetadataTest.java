@@ -95,6 +95,16 @@ class CommittedMetadataTest {
     }
 
     @Test
+    void aReassignmentStaysInProgressUntilAChangeClearsIt() {
+        var start = elect(1).setAddingReplicas(List.of(4)).setRemovingReplicas(List.of(3));
+        var end = elect(1).setAddingReplicas(List.of()).setRemovingReplicas(List.of());
+
+        assertThat(fetched(2, 1, 5, 1, start, elect(2), end))
+                .map(change -> change.contains("adding [4], removing [3]"))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
     void commitsTheBatchOfTheLeadersLogAndNotTheLatestOneAtThatOffset() {
         fetched(2, 1, 2, 2, elect(3));
         fetched(2, 1, 2, 1, elect(2)); // from a deposed controller

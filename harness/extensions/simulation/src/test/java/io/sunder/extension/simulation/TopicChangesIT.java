@@ -32,7 +32,7 @@ class TopicChangesIT {
             time-limit: 9s
             faults:
               - {at: 1s, add-partitions: {topic: orders, by: 1}, for: 200ms}
-              - {at: 2s, shuffle-replicas: {topic: orders, every: 100ms}, for: 1s}
+              - {at: 2s, shuffle-replicas: {topic: orders, every: 100ms, always-cancel: true}, for: 1s}
               - {at: 4s, delete-records: {topic: orders}, for: 500ms}
               - {at: 5s, recreate-topic: orders, for: 500ms}
             """;

@@ -34,8 +34,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * move to other replicas. The heal reassigns the partitions back.
  *
  * @param every the pause between two rounds
+ * @param alwaysCancel whether the rounds and the heal cancel every move in progress, and replace none
  */
-public record ShuffleReplicasFault(String topic, Duration every) implements Fault {
+public record ShuffleReplicasFault(String topic, Duration every, boolean alwaysCancel) implements Fault {
     public static final FaultKind KIND = FaultKind.of(
                     "shuffle-replicas",
                     "repeatedly moves, adds and removes replicas, and cancels such moves: topic, every",
@@ -45,9 +46,13 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
                                     .required(),
                             key("every", ScalarSyntax.DURATION, "The pause between two rounds of reassignments.")
                                     .orElse("500ms")
-                                    .withSynonyms("interval")),
-                    (entries, names) ->
-                            new ShuffleReplicasFault(names.topic(entries.required("topic")), Rounds.pause(entries)))
+                                    .withSynonyms("interval"),
+                            key("always-cancel", ScalarSyntax.BOOLEAN, "Whether a move in progress is never replaced.")
+                                    .orElse(false)),
+                    (entries, names) -> new ShuffleReplicasFault(
+                            names.topic(entries.required("topic")),
+                            Rounds.pause(entries),
+                            entries.flag("always-cancel")))
             .worded("replicas of {topic} are reassigned every {every}", "the reassignments in {topic} end")
             .inFamily(ReassignFault.KIND.family())
             .excludedFromRandom("the family 'reassign' draws single moves, which the shrinker can remove one by one");
@@ -64,7 +69,7 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
 
     @Override
     public Object yaml() {
-        return YamlMapping.of("topic", topic, "every", every);
+        return YamlMapping.of("topic", topic, "every", every, "always-cancel", YamlMapping.unless(false, alwaysCancel));
     }
 
     @Override
@@ -114,7 +119,7 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
             Map<String, Optional<List<Integer>>> round = new LinkedHashMap<>();
             for (String partition : targets()) {
                 if (random.nextInt(3) == 0) {
-                    boolean cancels = random.nextBoolean() && inProgress.contains(partition);
+                    boolean cancels = (random.nextBoolean() || alwaysCancel) && inProgress.contains(partition);
                     round.put(partition, cancels ? Optional.empty() : Optional.of(drawReplicas(partition)));
                 }
             }
@@ -150,6 +155,11 @@ public record ShuffleReplicasFault(String topic, Duration every) implements Faul
         void restore() {
             boolean restored = healCheck.awaitEnd(() -> {
                 if (!moved.isEmpty()) {
+                    if (alwaysCancel) {
+                        Map<String, Optional<List<Integer>>> cancellations = new LinkedHashMap<>();
+                        moved.forEach(partition -> cancellations.put(partition, Optional.empty()));
+                        administrator.alterReassignments(cancellations);
+                    }
                     Map<String, Optional<List<Integer>>> back = new LinkedHashMap<>();
                     moved.forEach(partition -> back.put(partition, Optional.of(originalReplicas(partition))));
                     moved.removeAll(administrator.alterReassignments(back));
