@@ -44,7 +44,7 @@ final class TopicChangeTemplates {
                     "moving-replicas",
                     100,
                     SPARE_BROKER,
-                    d -> new ShuffleReplicasFault(d.topic(), Duration.ofMillis(d.oneOf(400, 800)), false)),
+                    d -> new ShuffleReplicasFault(d.topic(), Duration.ofMillis(d.oneOf(400, 800)), true)),
             // It is last, because an election would start a follower again that has given up.
             last("smaller-segments", 50, RESIZABLE_SEGMENTS, TopicChangeTemplates::smallerSegments),
             // Other templates choose among the brokers 1 to 3.
