@@ -36,7 +36,7 @@ public record PossibleEffects(List<Effect> types, List<Detail> details) {
         ON_INSTANCES,
         /** A broker restarts with an empty log directory. */
         EMPTY_LOG_DIR,
-        /** The rest of the cluster must recover while the fault is active, as it must if nodes are terminated. */
+        /** The rest of the cluster can recover while the fault is active, as it can if nodes are terminated. */
         OUTAGE,
         /** Until it begins, a simulation is the same as without it. */
         UNOBTRUSIVE

@@ -12,8 +12,8 @@ import java.util.function.ToLongBiFunction;
 /** An effect on a link, which this class applies, measures and heals. Thread-safe: the link's lock guards its state. */
 public final class AppliedEffect implements AutoCloseable {
     private final ProxiedLink link;
-    private final LinkEffect effect;
-    private final Direction direction;
+    final LinkEffect effect;
+    final Direction direction;
     private final Consumer<AppliedEffect> whenHealed;
 
     /** The real Toxiproxy, if it injects this effect. The engine then has an observer under the name of each toxic. */

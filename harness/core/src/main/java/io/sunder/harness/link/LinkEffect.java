@@ -36,6 +36,11 @@ public sealed interface LinkEffect
         return false;
     }
 
+    /** Returns whether no byte passes in the affected direction. */
+    default boolean blocks() {
+        return forwardsNothing() || disablesProxy(Direction.BOTH);
+    }
+
     /** Returns whether the effect holds or drops all bytes, while connections stay open. */
     default boolean forwardsNothing() {
         return false;

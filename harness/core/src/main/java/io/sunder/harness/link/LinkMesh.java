@@ -310,6 +310,18 @@ public final class LinkMesh implements AutoCloseable {
         return active.stream().noneMatch(effect -> effect.link().equals(id));
     }
 
+    /** Returns the links that the active effects block. */
+    public BlockedLinks blocked() {
+        return new BlockedLinks(blocked(direction -> true), blocked(direction -> direction != Direction.RESPONSE));
+    }
+
+    private Set<LinkId> blocked(Predicate<Direction> chosen) {
+        return active.stream()
+                .filter(applied -> applied.effect.blocks() && chosen.test(applied.direction))
+                .map(applied -> applied.link().withoutPort())
+                .collect(Collectors.toSet());
+    }
+
     /** Heals every active effect, continuing after failures. */
     public void resetAll() {
         LinkException failure = new LinkException("not every effect could be healed");

@@ -25,8 +25,8 @@ import tools.jackson.databind.util.StdConverter;
  * @param retryTimeoutMs the longest time for which the cluster's settings let a correct node wait before it retries
  * @param controller the state of the controller quorum as a whole
  * @param nodes the nodes that are not serving, by id
- * @param outage present if faults were still active; the nodes that they kept down, or without one of their log
- *     directories
+ * @param outage present if faults were still active; the nodes that they kept down, cut off, or without one of
+ *     their log directories
  */
 public record RecoveryReport(
         long limitMs,

@@ -155,7 +155,8 @@ public record BridgeFault(Selector node, Optional<Sides> sides, LinkEffect effec
                 || sides.filter(both ->
                                 both.one().hasController() || both.other().hasController())
                         .isPresent();
-        return new Declaration(LinkInjection.requirements(this, ofControllers), LinkInjection.EFFECTS, List.of());
+        return new Declaration(
+                LinkInjection.requirements(this, ofControllers), LinkInjection.possibleEffects(effect), List.of());
     }
 
     @Override

@@ -203,7 +203,8 @@ public record LinkFault(LinkEffect effect, Direction direction, Links links) imp
 
     @Override
     public Declaration declaration() {
-        PossibleEffects effects = LinkInjection.EFFECTS.withIf(isOnInstances(), PossibleEffects.Trait.ON_INSTANCES);
+        PossibleEffects effects =
+                LinkInjection.possibleEffects(effect).withIf(isOnInstances(), PossibleEffects.Trait.ON_INSTANCES);
         boolean ofControllers = links instanceof OfGroup ofGroup && ofGroup.group() == LinkGroup.QUORUM;
         if (links instanceof Between between && between.from().isPresent()) {
             effects =

@@ -42,7 +42,7 @@ final class LinkInjection implements Injection {
     /** The name under which a target declares its support for all faults on links. */
     static final String FAMILY = "links";
 
-    static final PossibleEffects EFFECTS =
+    private static final PossibleEffects EFFECTS =
             PossibleEffects.of(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.EXIT);
 
     private final LinkMesh mesh;
@@ -92,6 +92,11 @@ final class LinkInjection implements Injection {
             all.add(new Requirement.Has(Capability.CONTROLLER_LINKS));
         }
         return all;
+    }
+
+    /** Returns what a fault with an effect may do. Kafka works only around links on which nothing passes. */
+    static PossibleEffects possibleEffects(LinkEffect effect) {
+        return EFFECTS.withIf(effect.blocks(), PossibleEffects.Trait.OUTAGE);
     }
 
     /** Applies the fault's effect and direction to the chosen links. Returns empty if there are none. */

@@ -105,7 +105,8 @@ public record MajorityRingFault(Selector.All order, LinkEffect effect, LinkGroup
     @Override
     public Declaration declaration() {
         boolean ofControllers = links == LinkGroup.QUORUM || order.hasController();
-        return new Declaration(LinkInjection.requirements(this, ofControllers), LinkInjection.EFFECTS, List.of());
+        return new Declaration(
+                LinkInjection.requirements(this, ofControllers), LinkInjection.possibleEffects(effect), List.of());
     }
 
     @Override

@@ -156,7 +156,7 @@ public record NetworkPartitionFault(
         List<String> aim = links.endsAtBrokers() ? PartitionTraffic.aimedAtBy(selectors()) : List.of();
         return new Declaration(
                 LinkInjection.requirements(this, links == LinkGroup.QUORUM),
-                LinkInjection.EFFECTS
+                LinkInjection.possibleEffects(effect)
                         .withIf(shape == Shape.ISOLATE, new PossibleEffects.Unreachable(group))
                         .withIf(!aim.isEmpty(), new PossibleEffects.Traffic(aim)),
                 List.of());

@@ -197,7 +197,12 @@ public final class ScheduleReader {
                 id, anchor.get(), duration.get(), fault.get(), entries.flag("optional"), entries.has("until"));
         if (spec.untilRecovered() && !isOutage(spec.withInstancesOfEvent())) {
             throw entries.required("until")
-                    .error("applies only to faults that terminate nodes, to fail-log-dir and to remove-voter");
+                    .error("applies only to faults that terminate nodes, to those that cut, stall or blackhole links,"
+                            + " to fail-log-dir and to remove-voter");
+        }
+        if (spec.untilRecovered() && spec.atStart()) {
+            throw entries.required("until")
+                    .error("cannot be combined with 'at: start': the workload waits for the heal");
         }
         if (spec.atStart()
                 && LinkFault.of(spec.fault()).filter(LinkFault::needsNoCluster).isEmpty()) {
@@ -329,7 +334,7 @@ public final class ScheduleReader {
     /** Returns whether the rest of the cluster must recover while a fault stays active. */
     private static boolean isOutage(Fault fault) {
         PossibleEffects effects = fault.declaration().effects();
-        return effects.has(PossibleEffects.Trait.OUTAGE)
-                || (fault.kind().terminatesNodes() && !effects.has(PossibleEffects.Trait.ON_INSTANCES));
+        return (effects.has(PossibleEffects.Trait.OUTAGE) || fault.kind().terminatesNodes())
+                && !effects.has(PossibleEffects.Trait.ON_INSTANCES);
     }
 }

@@ -64,6 +64,7 @@ public final class Observer implements AutoCloseable {
 
     private volatile Consumer<String> onFailure = problem -> {};
     private volatile long outdatedUntilEvent = -1;
+    private volatile Set<Integer> disregarded = Set.of();
     private volatile Merged merged = new Merged(Map.of(), ClusterView.merge(Map.of()));
 
     /** Starts polling the brokers for the metadata of {@code topics}. {@code nanoTime} is a monotonic clock. */
@@ -171,6 +172,11 @@ public final class Observer implements AutoCloseable {
         outdatedUntilEvent = nextIndex.getAsLong();
     }
 
+    /** Leaves exactly these brokers out of the view. If many are cut off, their stale metadata outvotes the others'. */
+    public void disregard(Set<Integer> cutOff) {
+        disregarded = Set.copyOf(cutOff);
+    }
+
     public boolean watches(String topic) {
         return watched.contains(topic);
     }
@@ -272,6 +278,7 @@ public final class Observer implements AutoCloseable {
     private Map<Integer, Response> fresh() {
         Map<Integer, Response> fresh = new HashMap<>(responses);
         fresh.values().removeIf(response -> !isFresh(response));
+        fresh.keySet().removeAll(disregarded);
         return fresh;
     }
 

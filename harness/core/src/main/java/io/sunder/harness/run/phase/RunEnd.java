@@ -1,7 +1,6 @@
 package io.sunder.harness.run.phase;
 
 import io.sunder.harness.broker.Node;
-import io.sunder.harness.broker.Node.Role;
 import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.error.ClusterException;
@@ -14,6 +13,7 @@ import io.sunder.harness.run.plan.ClusterTimeouts;
 import io.sunder.harness.run.plan.Interruption;
 import io.sunder.harness.run.plan.RunContext;
 import io.sunder.harness.run.plan.RunWorkload;
+import io.sunder.harness.run.recovery.Connectivity;
 import io.sunder.harness.run.recovery.ProgressWait;
 import io.sunder.harness.run.recovery.RecoveringCluster;
 import io.sunder.harness.run.recovery.RecoveryWait;
@@ -30,12 +30,12 @@ import io.sunder.workloads.workload.FinalReader.PartitionExtent;
 import io.sunder.workloads.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +65,10 @@ final class RunEnd {
 
     private final Duration drainTimeout;
     private final ProgressWait progress;
+
+    /** Whether the scenario has an outage that is not optional. */
+    private final boolean requiresOutage;
+
     private boolean stoppedDuringWorkload;
 
     RunEnd(
@@ -88,6 +92,8 @@ final class RunEnd {
                 clock,
                 stop::isRequested,
                 STOP_TIMEOUT);
+        this.requiresOutage =
+                run.scenario().faults().stream().anyMatch(spec -> spec.untilRecovered() && !spec.optional());
         this.timeout = run.scenario().limits().recovery();
         this.drainTimeout = RunWorkload.drainTimeout(run.scenario());
         this.progress = new ProgressWait(RunWorkload.stallLimit(run.scenario()), timeout, clock, stop::isRequested);
@@ -114,7 +120,7 @@ final class RunEnd {
     /**
      * Heals all faults except those with {@code until: recovered}, if there are any. Then waits until the rest of the
      * cluster has recovered, the parts have their evidence and, if every partition can be written, the cluster has
-     * served every client. Otherwise a restart would hide an outage that the cluster should have ended by itself.
+     * served every client. Otherwise a heal would hide an outage that the cluster should have ended by itself.
      *
      * @param writable whether every partition that the clients need has enough replicas in sync
      */
@@ -128,37 +134,36 @@ final class RunEnd {
                 .flatMap(fault -> fault.selectors().stream())
                 .flatMap(nodes -> nodes.ids().stream())
                 .flatMap(id -> bed.cluster().nodesInSameProcess(id).stream())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         if (bed.cluster().nodes().stream()
                 .anyMatch(node -> !down.contains(node.id()) && bed.cluster().state(node.id()) != NodeState.RUNNING)) {
             return; // that exit is judged, and the final recovery waits for the node
         }
-        if (lacksQuorum()) {
-            journal.note(NoteKind.UNTESTED, List.of("the outage left no majority of the controllers to recover with"));
+        Connectivity network = recovering.connectivity(bed.mesh());
+        if (network.obstacle().isPresent()) {
+            noteUnpromised(network.obstacle().get());
             return;
         }
+        down.addAll(network.cutOff());
         console.progress("waiting for the rest of the cluster to recover");
-        RecoveryReport report;
-        try (RecoveringCluster rest = recovering.around(down)) {
-            report = recovery.await(rest).duringOutageOf(down);
-        }
-        journal.recorder().record(report);
-        noteUnrecovered("not recovered during the outage: ", report);
-        if (report.unrecovered().isEmpty() && !report.isStarting()) {
+        try (RecoveringCluster rest = recovering.around(down, network.cutOff())) {
+            RecoveryReport report = recovery.await(rest).duringOutageOf(down);
+            journal.recorder().record(report);
+            noteUnrecovered("not recovered during the outage: ", report);
+            if (!report.unrecovered().isEmpty() || report.isStarting()) {
+                return;
+            }
             parts.duringOutage(down);
             if (writable.holds()) {
                 awaitProgress();
+            } else if (requiresOutage && !network.cutOff().isEmpty()) {
+                noteUnpromised("a partition of the topics or coordinators is left without min.insync.replicas");
             }
         }
     }
 
-    private boolean lacksQuorum() {
-        List<NodeState> controllers = bed.cluster().nodes().stream()
-                .filter(node -> node.role() == Role.CONTROLLER)
-                .map(node -> bed.cluster().state(node.id()))
-                .toList();
-        return !controllers.isEmpty()
-                && 2 * Collections.frequency(controllers, NodeState.RUNNING) <= controllers.size();
+    private void noteUnpromised(String reason) {
+        journal.note(NoteKind.UNTESTED, List.of("Kafka promises no recovery during this outage: " + reason));
     }
 
     /**

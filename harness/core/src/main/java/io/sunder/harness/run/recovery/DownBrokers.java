@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The brokers that stay down, or whose log directory stays failed, and the state that a partition must reach without
- * their replicas.
+ * The brokers that stay down or cut off, or whose log directory stays failed, and the state that a partition must reach
+ * without their replicas.
  *
  * @param online for each of these brokers, the partitions whose replicas it still serves
  */

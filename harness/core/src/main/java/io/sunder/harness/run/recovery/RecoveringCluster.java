@@ -5,6 +5,7 @@ import io.sunder.harness.cluster.BrokerCluster;
 import io.sunder.harness.cluster.ClusterNode.NodeState;
 import io.sunder.harness.error.ClusterException;
 import io.sunder.harness.fault.Roles;
+import io.sunder.harness.link.LinkMesh;
 import io.sunder.harness.run.admin.Brokers;
 import io.sunder.harness.run.admin.RunTopics;
 import io.sunder.harness.run.observe.NodeJournal;
@@ -47,8 +48,11 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
     private final Runnable pauseSending;
     private final MissingPartitions missing;
 
-    /** The nodes that an outage keeps down, or whose log directory has failed. */
+    /** The nodes that an outage keeps down or cut off, or whose log directory has failed. */
     private final Set<Integer> down = new TreeSet<>();
+
+    /** Those of them that are cut off. They still respond to Sunder, but serve no replica. */
+    private final Set<Integer> cutOff = new TreeSet<>();
 
     private final Map<Integer, ObserverConnection> connections = new HashMap<>();
 
@@ -76,12 +80,25 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
         this.missing = new MissingPartitions(new RunTopics(Brokers.of(cluster))::missing);
     }
 
+    /** Returns how the running nodes are connected now. */
+    public Connectivity connectivity(LinkMesh mesh) {
+        Map<Integer, Integer> running = cluster.nodes().stream()
+                .map(Node::id)
+                .filter(id -> cluster.state(id) == NodeState.RUNNING)
+                .collect(Collectors.toMap(id -> id, cluster::kafkaId));
+        return new Connectivity(running, roles.voters(), mesh.links(), mesh.blocked());
+    }
+
     /**
-     * Returns a new observer of the same cluster, which must recover without the replicas that these nodes have lost.
+     * Returns a new observer of the same cluster, which must recover without the replicas that some nodes have lost.
+     *
+     * @param unreachable those of the nodes that are cut off; the run disregards their metadata until {@link #close}
      */
-    public RecoveringCluster around(Set<Integer> outage) {
+    public RecoveringCluster around(Set<Integer> outage, Set<Integer> unreachable) {
         RecoveringCluster rest = new RecoveringCluster(run, cluster, observer, nodes, roles, current, pauseSending);
         rest.down.addAll(outage);
+        rest.cutOff.addAll(unreachable);
+        observer.disregard(unreachable);
         return rest;
     }
 
@@ -137,7 +154,7 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
     }
 
     private boolean isDown(int node) {
-        return down.contains(node) && cluster.state(node) != NodeState.RUNNING;
+        return cutOff.contains(node) || (down.contains(node) && cluster.state(node) != NodeState.RUNNING);
     }
 
     @Override
@@ -245,6 +262,7 @@ public final class RecoveringCluster implements RecoveryWait.Subject, AutoClosea
 
     @Override
     public void close() {
+        observer.disregard(Set.of());
         connections.values().forEach(ObserverConnection::close);
     }
 }

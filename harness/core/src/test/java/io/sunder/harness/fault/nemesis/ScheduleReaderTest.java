@@ -11,6 +11,7 @@ import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
+import io.sunder.harness.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,19 @@ class ScheduleReaderTest {
                 LinkFault.between(new Cut(), Direction.RESPONSE, new Selector.ById(2), new Selector.ById(1)),
                 fault.fault());
         assertEquals(Duration.ofSeconds(5), fault.duration());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            at: 1s, delay: {link: 2-to-1, latency: 9s} | cut, stall or blackhole links
+            at: start, cut: 2-to-1, for: 1s            | cannot be combined with 'at: start'
+            """)
+    void anOutageMustBlockLinksOfARunningCluster(String fault, String problem) {
+        String text = "{name: s, faults: [{" + fault + ", until: recovered}]}";
+
+        String message = assertThrows(ScenarioException.class, () -> ScenarioFile.parse("s", text))
+                .getMessage();
+        assertTrue(message.contains(problem), message);
     }
 
     @ParameterizedTest

@@ -106,6 +106,7 @@ class InstanceFaultsTest {
                 "at: 1s, cut: {from: 1, to: instance(1)}           | 'instance(1)' is not a node",
                 "at: 1s, kill: [1, instance(1)]                    | need separate faults",
                 "at: 1s, kill: instance(1), until: recovered       | only to faults that terminate nodes",
+                "at: 1s, cut: {from: instance(1), to: 1}, until: recovered | only to faults that terminate nodes",
                 "when: {event: {is: request, receiver: instance(1)}}, kill: 1 | only the 'sender' of a request",
                 AT_COMMIT + ", wipe: event(sender)                 | wipe cannot be injected"
             })

@@ -3,11 +3,15 @@ package io.sunder.extension.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.scenario.ScenarioLibrary;
+import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +31,51 @@ class OutagesIT {
         ReplayPass.Run run = new ReplayPass("outages", store, List.of()).run(scenario, Level.INFO);
         assertThat(run.failure()).isEmpty();
         return run.verdict().orElseThrow();
+    }
+
+    private Verdict simulateCut(String settings, String... faults) {
+        return simulate("""
+                name: cut
+                topics: [{name: orders, partitions: 3, config: {min.insync.replicas: 2}}]
+                workload: {name: group, rate: 30, metadata-rate: 10}
+                after-last-heal: 1s
+                min-acknowledged: 30
+                """
+                + settings
+                + Stream.of(faults)
+                        .map(fault -> "\n  - {when: {acked: 30}, for: 1s, until: recovered, " + fault + "}")
+                        .collect(Collectors.joining("", "\nfaults:", "\n")));
+    }
+
+    @Test
+    void kafkaRecoversAroundABrokerAndTheActiveController() {
+        Verdict verdict = simulateCut(
+                "controllers: 3",
+                "isolate: {node: leader(orders-0), clients: true}",
+                "isolate: {node: controller, links: quorum}");
+
+        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
+    }
+
+    @Test
+    void aControllerThatDoesNotResignKeepsTheBrokersFromRecovering() {
+        Verdict verdict = simulateCut(
+                "target: kafka:3.6.2\ncontrollers: 3",
+                "kill: leader(orders-0)",
+                "isolate: {node: controller, links: quorum}");
+
+        assertThat(verdict.violations())
+                .as(verdict::toPrettyJson)
+                .anyMatch(found -> found.kind() == AnomalyKind.NO_PROGRESS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"isolate: 1", "cut: {links: fetch}", "isolate: {node: [1, 2], clients: true}"})
+    void aCutWithoutAPromiseIsUnknown(String fault) {
+        Verdict verdict = simulateCut("", fault);
+
+        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.UNKNOWN);
+        assertThat(verdict.unknownMessages()).anyMatch(reason -> reason.contains("promises no recovery"));
     }
 
     @ParameterizedTest
