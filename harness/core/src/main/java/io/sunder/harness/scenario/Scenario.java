@@ -249,6 +249,20 @@ public record Scenario(
             return withEnd(newTime, afterLastHeal, minAcknowledged);
         }
 
+        /** Returns a copy in which a longer outage is a violation. */
+        public Limits withMaxUnavailable(Duration limit) {
+            return new Limits(
+                    time,
+                    afterLastHeal,
+                    recovery,
+                    minAcknowledged,
+                    unavailable,
+                    Optional.of(limit),
+                    maxSendLatency,
+                    traceMb,
+                    allowMissingEvidence);
+        }
+
         /** Returns a copy with other values of the three limits that decide when the workload ends. */
         private Limits withEnd(Duration limit, Optional<Duration> delay, int sends) {
             return new Limits(

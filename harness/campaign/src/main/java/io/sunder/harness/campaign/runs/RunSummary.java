@@ -14,6 +14,7 @@ import io.sunder.harness.runner.RunResult;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.histories.history.Provenance;
 import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Guarantees;
 import io.sunder.histories.verdict.UnknownReason;
@@ -123,7 +124,7 @@ public record RunSummary(
     /**
      * The findings about progress in a run.
      *
-     * @param unavailableMs the longest time without an acknowledgement if it exceeded the scenario's
+     * @param unavailableMs the longest outage of writes or reads if it exceeded the scenario's
      *     {@code unavailable-limit}, otherwise 0
      * @param recovered false if the cluster did not recover, or could not be read, after all faults were healed
      * @param tested false if no record was acknowledged before the last fault ended
@@ -138,9 +139,10 @@ public record RunSummary(
         /** Returns the findings of a run. A failed read that one of its violations explains is not a further one. */
         static Liveness of(RunResult run) {
             Verdict verdict = run.verdict();
-            long unavailableMs = verdict.availability().values().stream()
-                    .filter(partition -> !partition.windows().isEmpty())
-                    .mapToLong(partition -> partition.longestMs())
+            long unavailableMs = verdict.impacts().stream()
+                    .flatMap(impact -> impact.longestOutage().stream())
+                    .mapToLong(FaultImpact.Downtime::ms)
+                    .filter(ms -> ms > verdict.unavailableLimitMs())
                     .max()
                     .orElse(0);
             // A harness failure, such as a fault that was not healed, can keep a correct cluster from recovering.

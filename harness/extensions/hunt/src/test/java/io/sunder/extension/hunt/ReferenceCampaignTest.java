@@ -54,6 +54,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,8 @@ class ReferenceCampaignTest {
     private List<String> gapsOfViolations = List.of();
     private Duration budget = TimeBudget.UNLIMITED;
     private WorkShard shard = WorkShard.ALL;
+    private ToLongFunction<Scenario> outageMs = run -> 0;
+    private boolean recovers = true;
 
     @TempDir
     private Path directory;
@@ -154,7 +157,8 @@ class ReferenceCampaignTest {
                 groups.stream()
                         .collect(Collectors.toMap(
                                 group -> group.signature().anomaly().json(), ViolationGroup::count, Long::sum)),
-                RunSummary.Liveness.OK,
+                new RunSummary.Liveness(
+                        outageMs.applyAsLong(attempt.settings().scenario()), recovers, true, true, Optional.empty()),
                 groups.isEmpty() ? "" : "violated",
                 0,
                 RunDirectory.create(attempt.settings().store(), attempt.key().scenario(), Instant.now())
@@ -185,6 +189,69 @@ class ReferenceCampaignTest {
                 + String.join("\n", report.findings().lines());
         assertThat(report.decision().result()).as(text).isEqualTo(outcome);
         Stream.of(lines).forEach(line -> assertThat(text).contains(line));
+    }
+
+    /** Runs builds without violations, except for outages that exceed a {@code max-unavailable}. */
+    private CampaignReport runWithOutages(ToLongFunction<Scenario> onBuild, long onReferenceMs) throws Exception {
+        outageMs = run -> run.target().equals(RELEASE) ? onReferenceMs : onBuild.applyAsLong(run);
+        Behaviour checked = run -> run.limits()
+                .maxUnavailable()
+                .filter(limit -> outageMs.applyAsLong(run) > limit.toMillis())
+                .map(exceeded -> List.of(in("orders-0", AnomalyKind.UNAVAILABLE, 1)))
+                .orElse(List.of());
+        return run(checked, checked);
+    }
+
+    @Test
+    void aMuchLongerOutageIsARegressionWithALimitFromTheReference() throws Exception {
+        expect(runWithOutages(run -> 40_000, 2_000), Result.FAILED, "regression: unavailable", "40.0 s", "2.0 s");
+        assertThat(executed).hasSize(1 + 12 + 1);
+        assertThat(executed.get(13).limits().maxUnavailable()).contains(Duration.ofSeconds(6));
+
+        expect(runWithOutages(run -> 40_000, 2_000), Result.FAILED);
+        assertThat(executed).as("a resumed job").isEmpty();
+    }
+
+    @Test
+    void aLongerOutageFailsLaterJobsUntilItIsFixed() throws Exception {
+        expect(runWithOutages(run -> 40_000, 0), Result.FAILED);
+
+        folder = "next";
+        seeds = "2";
+        expect(runWithOutages(run -> run.seed() == 2 ? 0 : 40_000, 0), Result.FAILED);
+        assertThat(executed).hasSize(2);
+    }
+
+    @Test
+    void anOutageThatTheReferenceNearlyHasCostsOneRun() throws Exception {
+        seeds = "1..3";
+        expect(runWithOutages(run -> 9_000, 3_000), Result.PASSED);
+        assertThat(executed).hasSize(3 + 1);
+    }
+
+    @Test
+    void anOutageThatDoesNotRepeatIsNotEvenPending() throws Exception {
+        expect(runWithOutages(run -> run.seed() == 1 ? 40_000 : 0, 0), Result.PASSED);
+        assertThat(executed).hasSize(1 + 1 + 3);
+    }
+
+    @Test
+    void shortOutagesAndThoseWithinTheScenariosOwnLimitAreNotCompared() throws Exception {
+        expect(runWithOutages(run -> 5_000, 0), Result.PASSED);
+        assertThat(runsOnReference()).isZero();
+
+        folder = "limited";
+        scenarios = List.of("name: a\ntarget: kafka:4.4.0\nmax-unavailable: 1m");
+        expect(runWithOutages(run -> 40_000, 0), Result.PASSED);
+        assertThat(runsOnReference()).isZero();
+    }
+
+    @Test
+    void aClusterThatDoesNotRecoverIsComparedByItsOutage() throws Exception {
+        withoutViolations = Status.UNKNOWN;
+        recovers = false;
+
+        expect(runWithOutages(run -> 60_000, 2_000), Result.FAILED, "regression: unavailable");
     }
 
     @Test

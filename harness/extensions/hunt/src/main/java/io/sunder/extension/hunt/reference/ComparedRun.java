@@ -1,7 +1,10 @@
 package io.sunder.extension.hunt.reference;
 
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -9,11 +12,17 @@ import java.util.function.Predicate;
  *
  * @param conclusive false if the run may not have reached a bug, for example because a fault had no effect
  * @param steps the number of steps of its simulation; 0 on real nodes
+ * @param outageMs see {@link OutageLead#outageMs}
  */
-record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> findings) {
+record ComparedRun(long seed, boolean conclusive, long steps, List<Finding> findings, Optional<Long> outageMs) {
 
     ComparedRun {
         findings = List.copyOf(findings);
+    }
+
+    static boolean isConclusive(RunSummary run) {
+        return run.status() == Status.INVALID
+                || (run.status() == Status.VALID && run.liveness().tested());
     }
 
     /** Returns how many violations of an anomaly have one of some manifestations. */

@@ -44,8 +44,13 @@ record RateComparison(List<Long> onBuild, List<Long> onReference) {
      * sizes.
      */
     private double p() {
-        long large = MAX_RATIO * onReference.stream().reduce(0L, Math::max);
+        long large = largeSize();
         return Math.min(reference().pLower(build()), above(large, onReference).pLower(above(large, onBuild)));
+    }
+
+    /** Returns the size above which a run far exceeds all runs of the reference. */
+    long largeSize() {
+        return MAX_RATIO * onReference.stream().reduce(0L, Math::max);
     }
 
     /**

@@ -15,7 +15,6 @@ import io.sunder.harness.campaign.runs.RunFindings.Stage;
 import io.sunder.harness.campaign.runs.RunFindings.Triaged;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.triage.ComparisonRun;
 import io.sunder.harness.campaign.triage.ReferenceBuild;
 import io.sunder.harness.campaign.triage.TriagedJob;
@@ -29,6 +28,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,13 +37,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the findings in a job's journal with a reference, one run at a time, and appends the answers to the journal.
- * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers.
+ * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers. A long outage in a
+ * run without findings becomes an {@link OutageLead}.
  */
 final class ReferenceComparison implements ReferenceBuild.Session {
+
+    private static final Comparator<OutageLead> BY_LENGTH =
+            Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
 
     private final Reference reference;
     private final TriagedJob job;
@@ -60,6 +67,12 @@ final class ReferenceComparison implements ReferenceBuild.Session {
      * The results that have their questions, or that an earlier call has decided. One without a verdict is repeated.
      */
     private final Set<RunKey> reviewed = new HashSet<>();
+
+    /** The longest outage of each scenario that has a long one. */
+    private final Map<ComparedScenario, OutageLead> leads = new LinkedHashMap<>();
+
+    /** The results whose outages have been considered. */
+    private final Set<RunKey> measured = new HashSet<>();
 
     /** The time of the runs for each result that the journal does not have yet. */
     private final Map<RunKey, Double> unsavedSeconds = new HashMap<>();
@@ -99,6 +112,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .flatMap(job::recreate)
                 .filter(run -> new ComparedScenario(reference, "", run).fingerprint.equals(fingerprint));
         if (settings.isEmpty()) {
+            return;
+        }
+        if (OutageLead.isCandidate(earlier)) {
+            addLead(earlier);
             return;
         }
         Triaged triaged = earlier.findings().triaged();
@@ -176,7 +193,93 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public List<ComparisonRun> review() {
         answerNewFindings();
-        return questions.next().stream().<ComparisonRun>map(Offer::new).toList();
+        journal.latest().stream()
+                .filter(result -> OutageLead.isCandidate(result) && measured.add(result.key()))
+                .forEach(this::addLead);
+        return Stream.<ComparisonRun>concat(questions.next().stream().map(Offer::new), leadOffers())
+                .sorted(Comparator.comparing(ComparisonRun::urgency))
+                .toList();
+    }
+
+    private void addLead(RunSummary result) {
+        Optional<RunSettings> settings = result.origin().flatMap(job::recreate);
+        if (settings.isPresent()
+                && OutageLead.isLead(result, settings.get().scenario().limits())) {
+            ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
+            leads.merge(
+                    scenario,
+                    new OutageLead(result, scenario, settings.get().scenario().limits()),
+                    BinaryOperator.maxBy(BY_LENGTH));
+        }
+    }
+
+    /** Returns the next run of each lead, the longest outage first. One proven lead is enough to fail its work. */
+    private Stream<LeadOffer> leadOffers() {
+        Set<String> failed = journal.latest().stream()
+                .filter(result -> result.findings().groups().stream()
+                        .anyMatch(group -> isOutage(group) && result.findings().is(ReferenceAnswer.REGRESSION, group)))
+                .flatMap(result -> result.origin().stream())
+                .map(Origin::work)
+                .collect(Collectors.toSet());
+        return leads.values().stream()
+                .filter(lead -> !failed.contains(lead.origin.work()))
+                .sorted(BY_LENGTH.reversed())
+                .flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
+    }
+
+    private static boolean isOutage(ViolationGroup group) {
+        return group.signature().anomaly() == AnomalyKind.UNAVAILABLE;
+    }
+
+    private final class LeadOffer implements ComparisonRun {
+        private final OutageLead lead;
+        private final Urgency urgency;
+
+        LeadOffer(OutageLead lead, Urgency urgency) {
+            this.lead = lead;
+            this.urgency = urgency;
+        }
+
+        @Override
+        public Urgency urgency() {
+            return urgency;
+        }
+
+        @Override
+        public Duration savingsNeeded() {
+            return Duration.ZERO;
+        }
+
+        /** A proof is followed by its finding in the same step, so that the job cannot end between them. */
+        @Override
+        public void execute() throws InterruptedException {
+            listener.triaging("comparing outages: " + lead.describe(reference.toString()));
+            if (!lead.isProven()) {
+                sample(new Sample(
+                        lead.scenario, lead.result.key(), lead.origin, lead.needsReference(), lead.nextSeed()));
+            }
+            if (lead.isProven()) {
+                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT), runner.executor())
+                        .ifPresent(result -> addDemonstration(lead, result));
+            }
+        }
+    }
+
+    /** Adds a run that has exceeded the limit of a proven lead to the journal, as a regression. */
+    private void addDemonstration(OutageLead lead, RunSummary run) {
+        RunSummary result = withoutGaps(run).against(job.baseline());
+        Map<ViolationGroup, FindingAttribution> answers = result.findings().groups().stream()
+                .filter(ReferenceComparison::isOutage)
+                .collect(Collectors.toMap(
+                        group -> group.withTicket(Optional.empty()), group -> lead.attribution(reference.toString())));
+        if (answers.isEmpty()) {
+            run.deleteRun();
+            return;
+        }
+        listener.compared(add(
+                result.withFindings(result.findings().withTriaged(new Triaged(answers, 0, steps(run), Stage.FOUND)))
+                        .withOrigin(lead.origin.withSeed(run.key().seed()))
+                        .withRemark("its max-unavailable is three times the longest outage on " + reference)));
     }
 
     private final class Offer implements ComparisonRun {
@@ -198,7 +301,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
 
         @Override
         public void execute() throws InterruptedException {
-            sample(run);
+            Question question = run.question();
+            listener.triaging("comparing " + question.cause + ": "
+                    + questions.evidence(question).describeRuns(reference.toString()));
+            sample(new Sample(question.scenario, question.key, question.origin, run.onReference(), run.seed()));
         }
     }
 
@@ -222,7 +328,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .toList();
         Optional<RunSettings> settings =
                 compared.isEmpty() ? Optional.empty() : result.origin().flatMap(job::recreate);
-        if (settings.isEmpty()) {
+        if (settings.isEmpty() || isDemonstration(result, settings.get())) {
             return;
         }
         ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
@@ -243,6 +349,12 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
     }
 
+    /** Returns whether a result has exceeded a limit that its scenario lacks. Its lead stands for it. */
+    private static boolean isDemonstration(RunSummary result, RunSettings settings) {
+        return settings.scenario().limits().maxUnavailable().isEmpty()
+                && result.findings().groups().stream().anyMatch(ReferenceComparison::isOutage);
+    }
+
     private ComparedScenario scenario(Origin origin, RunSettings settings) {
         ComparedScenario created = new ComparedScenario(reference, origin.work(), settings);
         return scenarios.computeIfAbsent(created.fingerprint, fingerprint -> {
@@ -254,26 +366,29 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         });
     }
 
-    private void sample(Run run) throws InterruptedException {
-        Question question = run.question();
-        listener.triaging("comparing " + question.cause + ": "
-                + questions.evidence(question).describeRuns(reference.toString()));
-        RunSettings own = question.scenario.withSeed(run.seed());
+    /** A run of a scenario on one of the builds, for the result with this key and origin. */
+    private record Sample(ComparedScenario scenario, RunKey key, Origin origin, boolean onReference, long seed) {}
+
+    private void sample(Sample run) throws InterruptedException {
+        RunSettings own = run.scenario().withSeed(run.seed());
         // Signatures need the dumps, which come with the report.
         PlannedRun planned =
                 PlannedRun.of(run.onReference() ? reference.settings(own) : own).withFollowUp(FollowUp.REPORT);
         runner.sample(planned, runner.executor()).ifPresent(result -> complete(run, result));
     }
 
-    private void complete(Run run, RunSummary result) {
-        ComparedScenario scenario = run.question().scenario;
-        unsavedSeconds.merge(run.question().key, result.seconds(), Double::sum);
+    private void complete(Sample run, RunSummary result) {
+        ComparedScenario scenario = run.scenario();
+        unsavedSeconds.merge(run.key(), result.seconds(), Double::sum);
         if (result.hasVerdict()) {
-            boolean conclusive = result.status() == Status.INVALID
-                    || (result.status() == Status.VALID && result.liveness().tested());
             scenario.add(
                     run.onReference(),
-                    new ComparedRun(run.seed(), conclusive, steps(result), Finding.of(Finding.split(result))),
+                    new ComparedRun(
+                            run.seed(),
+                            ComparedRun.isConclusive(result),
+                            steps(result),
+                            Finding.of(Finding.split(result)),
+                            OutageLead.outageMs(result)),
                     result.seconds());
         } else {
             scenario.addError(run.onReference(), result.message());
@@ -286,8 +401,8 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     /** A run of the build becomes a result if it has a finding of which the job has no run in this scenario. */
-    private boolean keepIfNews(RunSummary sample, Run run) {
-        ComparedScenario scenario = run.question().scenario;
+    private boolean keepIfNews(RunSummary sample, Sample run) {
+        ComparedScenario scenario = run.scenario();
         RunSummary prepared = prepare(withoutGaps(sample).against(job.baseline()));
         boolean news = Finding.split(prepared).stream()
                 .filter(part -> prepared.findings().is(ReferenceAnswer.PENDING, part.group()))
@@ -296,9 +411,9 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                                 asked -> asked.scenario == scenario && asked.hasRun && asked.finding.includes(part)));
         if (news) {
             // The time of the run counts for the result that was compared.
-            RunSummary added = add(prepared.withOrigin(run.question().origin.withSeed(run.seed()))
+            RunSummary added = add(prepared.withOrigin(run.origin().withSeed(run.seed()))
                     .withSeconds(0)
-                    .withRemark("found while comparing " + run.question().key + " with " + reference));
+                    .withRemark("found while comparing " + run.key() + " with " + reference));
             ask(added, false);
             listener.compared(added);
         }
@@ -331,7 +446,11 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public void save() {
         answerNewFindings();
-        questions.stream().map(question -> question.key).distinct().forEach(this::update);
+        Stream<RunKey> ofLeads =
+                leads.values().stream().map(lead -> lead.result.key()).filter(measured::contains);
+        Stream.concat(questions.stream().map(question -> question.key), ofLeads)
+                .distinct()
+                .forEach(this::update);
         saveCache();
     }
 
@@ -370,7 +489,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                         result);
             }
         }
-        return byKind.values().stream()
+        Stream<RunSummary> lead = Stream.ofNullable(leads.get(scenario))
+                .filter(OutageLead::needsAnotherJob)
+                .map(open -> open.result);
+        return Stream.concat(byKind.values().stream(), lead)
                 .distinct()
                 .<JsonNode>map(ResultFile::toJson)
                 .toList();
