@@ -27,6 +27,7 @@ import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +138,9 @@ class EpisodeGeneratorTest {
     void aBackgroundFaultIsInItsShareOfTheEpisodesAndOutlastsTheOthers() {
         List<EpisodePlan> plans = Stream.generate(() -> GENERATOR.draw(draws))
                 .filter(plan -> plan.features().names().contains("log"))
+                // These features exclude the fault.
+                .filter(plan ->
+                        Collections.disjoint(plan.features().names(), Set.of("spare-broker", "small-send-buffers")))
                 .limit(1_000)
                 .toList();
         int shuffled = 0;
