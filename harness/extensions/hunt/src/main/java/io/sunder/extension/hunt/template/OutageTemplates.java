@@ -11,12 +11,20 @@ import static io.sunder.extension.hunt.template.FaultTemplate.last;
 import io.sunder.extension.kafka.admin.RecreateTopicFault;
 import io.sunder.extension.kafka.admin.RemoveVoterFault;
 import io.sunder.extension.kafka.disk.FailLogDirFault;
+import io.sunder.harness.fault.Fault;
+import io.sunder.harness.fault.LinkGroup;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.link.NetworkPartitionFault;
+import io.sunder.harness.fault.link.NetworkPartitionFault.Flow;
+import io.sunder.harness.fault.link.NetworkPartitionFault.Shape;
 import io.sunder.harness.fault.node.KillFault;
+import io.sunder.harness.fault.node.PauseFault;
 import io.sunder.harness.fault.node.StopFault;
 import io.sunder.harness.fault.random.FaultChain;
+import io.sunder.harness.link.Blackhole;
 import io.sunder.harness.link.Cut;
+import io.sunder.harness.link.LinkEffect;
+import io.sunder.harness.link.Stall;
 import java.util.List;
 
 /**
@@ -31,7 +39,10 @@ final class OutageTemplates {
             // The excluded episodes may end with a fault that needs every broker.
             last("broker-outage", 7, ANY, OutageTemplates::brokerOutage).excluding(LOG_DIRS, OLD_METADATA),
             last("log-dir-outage", 30, LOG_DIRS, OutageTemplates::logDirOutage),
-            last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage).excluding(COMBINED));
+            last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage).excluding(COMBINED),
+            last("controller-cut-off", 25, QUORUM, OutageTemplates::controllerCutOff)
+                    .excluding(COMBINED, LOG_DIRS, OLD_METADATA),
+            last("broker-cut-off", 7, ANY, OutageTemplates::brokerCutOff).excluding(LOG_DIRS, OLD_METADATA));
 
     private OutageTemplates() {}
 
@@ -50,6 +61,42 @@ final class OutageTemplates {
                         .delayed(d.oneOf(0, 400))
                         .lasting(d.has(QUORUM) ? 1_200 : 100)
                 : outage;
+    }
+
+    /** Its clients are blocked too, since Kafka promises nothing to those that reach a fenced broker. */
+    private static FaultChain brokerCutOff(EpisodeDraw d) {
+        FaultChain outage = FaultChain.of(cutOff(d, d.broker, true, LinkGroup.NODES))
+                .lasting(100)
+                .untilRecovered();
+        return d.happens(0.5) ? withPassingFault(outage, d) : outage;
+    }
+
+    /** The brokers must follow the other voters, even if they still reach the old leader. A failure shows that. */
+    private static FaultChain controllerCutOff(EpisodeDraw d) {
+        FaultChain outage = FaultChain.of(cutOff(d, d.controller, false, d.oneOf(LinkGroup.QUORUM, LinkGroup.NODES)))
+                .lasting(100)
+                .untilRecovered();
+        return outage.and(d.happens(0.5) ? new KillFault(d.broker) : cutOff(d, d.broker, true, LinkGroup.NODES))
+                .delayed(d.oneOf(0, 400, 1_500))
+                .lasting(100)
+                .untilRecovered();
+    }
+
+    /** Blocks at least all that a node sends. A cut closes both directions. */
+    private static Fault cutOff(EpisodeDraw d, Selector node, boolean clients, LinkGroup links) {
+        LinkEffect effect = d.oneOf(new Cut(), new Stall(), new Blackhole());
+        Flow flow = effect.forwardsNothing() && d.happens(0.3) ? Flow.OUT : Flow.BOTH;
+        return new NetworkPartitionFault(Shape.ISOLATE, node, effect, clients, flow, links);
+    }
+
+    /** Adds a fault on the rest of the cluster. It is healed before the recovery is due, so the promise still holds. */
+    private static FaultChain withPassingFault(FaultChain outage, EpisodeDraw d) {
+        Selector node = d.has(COMBINED) ? d.follower : d.oneOf(d.follower, d.controller);
+        Fault fault = d.oneOf(
+                new KillFault(node),
+                new PauseFault(node),
+                NetworkPartitionFault.isolate(node, d.oneOf(new Cut(), new Stall()), false));
+        return outage.and(fault).delayed(d.oneOf(0, 400, 1_500)).lasting(d.oneOf(100, 1_200));
     }
 
     /** The broker must put the replicas of a recreated topic into its other directory. */
