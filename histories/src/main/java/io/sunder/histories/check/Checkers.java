@@ -23,9 +23,11 @@ import io.sunder.histories.check.anomaly.PartitionCheck;
 import io.sunder.histories.check.anomaly.PartitionCheck.Scope;
 import io.sunder.histories.check.anomaly.PollOrder;
 import io.sunder.histories.check.anomaly.Processing;
+import io.sunder.histories.check.anomaly.RevokedReads;
 import io.sunder.histories.check.anomaly.SendOrder;
 import io.sunder.histories.check.anomaly.UnstableEndOffsets;
 import io.sunder.histories.check.application.ApplicationCheck;
+import io.sunder.histories.check.client.FatalErrors;
 import io.sunder.histories.check.cluster.ClusterHealth;
 import io.sunder.histories.check.external.ExternalWrites;
 import io.sunder.histories.check.finding.AnomalyLocations;
@@ -96,6 +98,7 @@ final class Checkers {
             entry("dirty reads", DirtyReads::check, CONSISTENT_READS, ATOMICITY),
             entry("poll order", PollOrder::check, MONOTONIC_READS, CONSISTENT_READS),
             entry("groups", GroupOrder::check, MONOTONIC_READS, CONSISTENT_READS, PROCESSING),
+            entry("revoked partitions", RevokedReads::check, PROCESSING),
             entry("progress", NoProgress::check, AVAILABILITY),
             entry("hanging transactions", HangingTransactions::check, AVAILABILITY),
             entry("send order", SendOrder::check, ORDER),
@@ -123,6 +126,7 @@ final class Checkers {
             entry("the writes of your clients", ExternalWrites::check, DURABILITY, NO_DUPLICATES),
             entry("missing evidence", UnknownReasons::check, Guarantee.values()),
             entry("nodes and metadata", ClusterHealth::check, REPLICATION, AVAILABILITY),
+            entry("the errors of clients", FatalErrors::check, AVAILABILITY),
             entry("the latency of sends", LatencyLimits::check, AVAILABILITY),
             entry("the offered load", OfferedLoad::check, AVAILABILITY),
             entry("the application", ApplicationCheck::check, NO_DUPLICATES, ORDER, PROCESSING));

@@ -3,12 +3,14 @@ package io.sunder.histories.explain;
 import io.sunder.histories.explain.Explanation.TimelineEntry;
 import io.sunder.histories.explain.Explanation.TimelineEntry.Kind;
 import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.histories.history.event.ObserverEvent;
 import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.RecoveryReport;
+import io.sunder.histories.history.read.ClientNames;
 import io.sunder.histories.history.read.Event;
 import io.sunder.histories.history.read.HistoryReader.HistoryVisitor;
 import io.sunder.histories.verdict.Verdict.FaultSummary;
@@ -52,6 +54,7 @@ final class ClusterTrace implements HistoryVisitor {
         ObserverEvent value = event.observed();
         // Results, reads and writes are too many for a timeline, so it has only those that the finding refers to.
         boolean frequent = value instanceof ApplicationEvent.Results
+                || value instanceof ClientError
                 || value instanceof ApplicationEvent.InputSent
                 || value instanceof ApplicationEvent.InputRepeated
                 || value instanceof QuorumEvent.MetadataWrite
@@ -67,6 +70,8 @@ final class ClusterTrace implements HistoryVisitor {
                     event,
                     Kind.CLUSTER,
                     "node " + node.node() + (node instanceof NodeEvent.Started ? " started" : " log-dir-offline"));
+        } else if (value instanceof ClientError error) {
+            add(event, Kind.CLUSTER, ClientNames.ofClientId(error.client()) + " got " + error.cause());
         } else if (value instanceof RecoveryReport) {
             add(event, Kind.CLUSTER, "the wait for recovery ends");
         } else if (value instanceof ApplicationEvent application) {

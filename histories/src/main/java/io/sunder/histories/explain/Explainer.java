@@ -102,9 +102,10 @@ public final class Explainer {
         List<Long> events = finding.filter(found -> sequence.isEmpty())
                 .map(found -> found.example().events())
                 .orElse(List.of());
-        boolean ofNode = finding.filter(found -> found.kind().concernsNode()).isPresent();
+        boolean ofProcess =
+                finding.filter(found -> found.kind().concernsProcess()).isPresent();
         return new MessageSelector.Focus(
-                Optional.of(explanation.partition()).filter(name -> !name.isEmpty() && !ofNode),
+                Optional.of(explanation.partition()).filter(name -> !name.isEmpty() && !ofProcess),
                 sequence,
                 step.map(FaultyStep::messages).orElse(List.of()),
                 events.subList(Math.max(0, events.size() - MAX_EVENTS_WITH_MESSAGES), events.size()),
@@ -183,12 +184,12 @@ public final class Explainer {
         return Explanation.withoutRecord(verdict, findings.get(0).example().partition(), trace.timeline(), findings);
     }
 
-    /** Explains the findings about nodes and progress that refer to an event, if there are any. */
+    /** Explains the findings about nodes, clients and progress that refer to an event, if there are any. */
     private static Optional<Explanation> withoutRecord(Path file, HistoryIndex historyIndex, long event) {
         Verdict verdict =
                 HistoryCheck.examine(file, historyIndex, finding -> false).verdict();
         List<Finding> findings = verdict.findings().stream()
-                .filter(found -> found.kind().concernsNode() || found.kind() == AnomalyKind.NO_PROGRESS)
+                .filter(found -> found.kind().concernsProcess() || found.kind() == AnomalyKind.NO_PROGRESS)
                 .flatMap(found -> found.examples().stream()
                         .filter(example -> example.events().contains(event)
                                 && example.offset().isEmpty())

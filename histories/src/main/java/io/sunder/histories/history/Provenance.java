@@ -32,6 +32,9 @@ public record Provenance(
         List<ChangedSetting> settings,
         boolean simulated,
         List<String> warnings) {
+    /** The name of Kafka's Java client. */
+    public static final String JAVA_CLIENT = "kafka-clients";
+
     static final String SIMULATION = "simulation";
 
     public Provenance {

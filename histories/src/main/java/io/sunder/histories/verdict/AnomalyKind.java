@@ -115,6 +115,7 @@ public enum AnomalyKind implements AnomalySelector {
     INT_NONMONOTONIC_POLL(MONOTONIC_READS, "int-nonmonotonic-poll", "offsets decrease within one poll"),
     LOST_COMMIT(PROCESSING, "lost-commit", "a group member started a partition below the group's committed offset"),
     GROUP_SKIP(PROCESSING, "group-skip", "a group skipped a visible record, and none of its members received it"),
+    REVOKED_READ(PROCESSING, "revoked-read", "a group member received records of a partition that it had given up"),
     TWICE_PROCESSED(NO_DUPLICATES, "twice-processed", "two committed transactions of a group consumed the same record"),
     LOST_PROCESSING(
             PROCESSING, "lost-processing", "a group's transactions skipped a record, and none of them consumed it"),
@@ -222,6 +223,11 @@ public enum AnomalyKind implements AnomalySelector {
             "offline-log-dir",
             "a broker took a log directory offline although no fault explains it"),
     NODE_EXIT(AVAILABILITY, Subject.NODE, "node-exit", "a node exited although Sunder did not terminate it"),
+    FATAL_ERROR(
+            AVAILABILITY,
+            Subject.CLIENT,
+            "fatal-error",
+            "a Java client failed with an error that Kafka does not permit for the operation"),
     NO_PROGRESS(
             AVAILABILITY, "no-progress", "after the last heal, something stayed stalled while its peers were served"),
     HANGING_TRANSACTION(
@@ -239,6 +245,7 @@ public enum AnomalyKind implements AnomalySelector {
         PARTITION,
         TRACE,
         NODE,
+        CLIENT,
         APPLICATION
     }
 
@@ -302,6 +309,11 @@ public enum AnomalyKind implements AnomalySelector {
     /** Returns whether findings of this kind name a node, such as {@code broker-2}, in place of a partition. */
     public boolean concernsNode() {
         return subject == Subject.NODE;
+    }
+
+    /** Returns whether findings of this kind name a node or a client, such as {@code member-2}. */
+    public boolean concernsProcess() {
+        return subject == Subject.NODE || subject == Subject.CLIENT;
     }
 
     /**

@@ -139,7 +139,7 @@ public record Extent(
      * @param kind the kind of the findings that contain this extent
      */
     public String headline(AnomalyKind kind) {
-        if (kind.concernsNode()) {
+        if (kind.concernsProcess()) {
             return kind == AnomalyKind.NODE_EXIT ? partition + " exited" : kind.json() + " on " + partition;
         }
         if (kind.isInvariant()) {
@@ -217,7 +217,7 @@ public record Extent(
         if (kind.concernsApplication()) {
             return (offsets.isEmpty() ? "detected " : "input sent ") + span;
         }
-        if (kind.concernsNode()) {
+        if (kind.concernsProcess()) {
             return span;
         }
         String happened = seconds(happenedNanos(kind));

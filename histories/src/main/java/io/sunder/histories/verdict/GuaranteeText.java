@@ -83,6 +83,7 @@ public final class GuaranteeText {
                     REORDERED_RESULT,
                     APPLICATION_STALL -> Extent.describeResults(found.kind(), count);
             case NODE_EXIT -> String.join(", ", found.byPartition().keySet()) + " exited" + times;
+            case FATAL_ERROR -> String.join(", ", found.byPartition().keySet()) + " failed with a fatal error";
             case NO_PROGRESS -> "a client or a partition stalled"; // its cause names it
             case UNAVAILABLE, SLOW_SENDS ->
                 found.examples().get(0).explanation() + (count == 1 ? "" : " (and " + (count - 1) + " more)");

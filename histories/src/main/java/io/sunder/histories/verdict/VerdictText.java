@@ -196,7 +196,8 @@ public final class VerdictText {
     /** Prints the distribution of the findings over partitions, faults and elections. */
     private void distribution(Findings found) {
         if (found.byPartition().size() > 1 || found.extents().isEmpty()) {
-            line((found.kind().concernsNode() ? "      by node: " : "      by partition: ")
+            String ofProcess = found.kind().concernsNode() ? "node" : "client";
+            line("      by " + (found.kind().concernsProcess() ? ofProcess : "partition") + ": "
                     + counts(found.byPartition()));
         }
         if (found.context().values().stream().anyMatch(count -> count < found.contextSampleSize())) {

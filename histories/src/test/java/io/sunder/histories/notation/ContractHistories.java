@@ -63,6 +63,12 @@ public final class ContractHistories {
                 node: 3 started
                 node: 3 exited self
                 """);
+        rows.put("`fatal-error`", """
+                1: send a 10 @ 0
+                2: read a 0=10
+                CHANGE
+                client-error: {"client":"c","usage":[],"call":"poll","exception":["NullPointerException"],"text":""}
+                """);
         quorum(rows);
         application(rows);
         replicas(rows);
@@ -365,6 +371,14 @@ public final class ContractHistories {
     }
 
     private static void groups(Map<String, String> rows) {
+        rows.put("`revoked-read`", """
+                1: send a 10 @ 0
+                2: subscribe t
+                2: rebalanced a=0
+                CHANGE
+                2: rebalanced -a
+                2: read a 0=10
+                """);
         rows.put("`lost-commit`", """
                 1: send a 10 @ 0
                 1: send a 11 @ 1

@@ -189,7 +189,7 @@ public final class HistoryText {
                     who,
                     "{\"node\":%s,\"state\":\"%s\"%s}".formatted(verb, parts[0], cause + logDir),
                     "");
-        } else if (who.equals("recovery") || who.equals("quorum") || who.equals("application")) {
+        } else if (List.of("recovery", "quorum", "application", "client-error").contains(who)) {
             row("\"observer\"", "info", who, what, "");
         } else if (who.equals("contract")) {
             contract(verb, List.of(rest.split(" +", -1)));

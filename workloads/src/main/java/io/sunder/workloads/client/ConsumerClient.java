@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -64,11 +65,14 @@ public interface ConsumerClient {
 
     /** Adapts an in-process Kafka consumer that has the default {@code max.poll.interval.ms}. */
     static ConsumerClient of(Consumer<byte[], byte[]> consumer) {
-        return of(consumer, DEFAULT_MAX_POLL_INTERVAL);
+        return of(consumer, Map.of());
     }
 
-    /** Adapts an in-process Kafka consumer. */
-    static ConsumerClient of(Consumer<byte[], byte[]> consumer, Duration maxPollInterval) {
+    /** Adapts an in-process Kafka consumer that was opened with these properties. */
+    static ConsumerClient of(Consumer<byte[], byte[]> consumer, Map<String, Object> properties) {
+        Duration maxPollInterval = Optional.ofNullable(properties.get(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG))
+                .map(ms -> Duration.ofMillis(Long.parseLong(ms.toString().trim())))
+                .orElse(DEFAULT_MAX_POLL_INTERVAL);
         return new ConsumerClient() {
             @Override
             public Duration maxPollInterval() {

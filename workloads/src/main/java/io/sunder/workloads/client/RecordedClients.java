@@ -58,17 +58,14 @@ public final class RecordedClients {
                 public ProducerClient producer(Map<String, Object> properties) {
                     return ProducerClient.of(SenderBrake.install(
                             new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer()),
-                            rate));
+                            rate.slowdown()));
                 }
 
                 @Override
                 public ConsumerClient consumer(Map<String, Object> properties) {
                     return ConsumerClient.of(
                             new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()),
-                            Optional.ofNullable(properties.get(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG))
-                                    .map(ms -> Duration.ofMillis(
-                                            Long.parseLong(ms.toString().trim())))
-                                    .orElse(ConsumerClient.DEFAULT_MAX_POLL_INTERVAL));
+                            properties);
                 }
 
                 @Override
@@ -103,7 +100,7 @@ public final class RecordedClients {
             Map<String, String> producerProperties,
             Map<String, String> consumerProperties,
             Recording recording) {
-        this.kafka = kafka;
+        this.kafka = new WatchedClients(kafka, recording);
         this.bootstrapServers = bootstrapServers;
         this.producerProperties = Map.copyOf(producerProperties);
         this.consumerProperties = Map.copyOf(consumerProperties);

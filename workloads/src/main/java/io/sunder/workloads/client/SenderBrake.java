@@ -17,7 +17,7 @@ import org.apache.kafka.common.metrics.stats.CumulativeSum;
  * <p>The producer has no setting or plug-in for that loop, but it updates its metric sensors on each poll and for all
  * bytes, on that thread. Pausing in a sensor is equivalent to a scheduling delay and does not change what is sent.
  */
-final class SenderBrake {
+public final class SenderBrake {
     /** The number of consecutive polls without waiting or I/O that counts as spinning. */
     static final int IDLE_POLLS = 20;
 
@@ -36,12 +36,16 @@ final class SenderBrake {
         this.loopPauseNanos = rate.pause(LOOP_PAUSE_PER_STEP).toNanos();
     }
 
-    /** Installs the brake and returns the producer. Does nothing if this release's sensors are inaccessible. */
-    static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer, PollRate rate) {
+    /**
+     * Installs the brake and returns the producer. Does nothing if this release's sensors are inaccessible.
+     *
+     * @param slowdown that of a {@link PollRate}, which is another class in the loader of another release
+     */
+    public static <K, V> KafkaProducer<K, V> install(KafkaProducer<K, V> producer, int slowdown) {
         try {
             Field field = KafkaProducer.class.getDeclaredField("metrics");
             if (field.trySetAccessible() && field.get(producer) instanceof Metrics metrics) {
-                new SenderBrake(rate).listen(metrics);
+                new SenderBrake(new PollRate(slowdown)).listen(metrics);
             }
             return producer;
         } catch (ReflectiveOperationException e) {

@@ -31,7 +31,7 @@ final class ShareWorkload extends Workload {
     }
 
     @Override
-    public boolean needsBuiltInClient() {
+    public boolean needsShareConsumer() {
         return true;
     }
 

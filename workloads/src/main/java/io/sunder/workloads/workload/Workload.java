@@ -84,7 +84,7 @@ public abstract class Workload {
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
-            "`java` (built in; the default), `java:VERSION` of kafka-clients, or the command of a [client program](client-protocol.md)");
+            "`java` (built in; the default), [`java:VERSION` or `java:target`](workloads.md#the-java-client), or the command of a [client program](client-protocol.md)");
 
     private static final List<Setting<?>> COMMON = List.of(
             CLIENT,
@@ -181,8 +181,8 @@ public abstract class Workload {
         return Optional.empty();
     }
 
-    /** Returns whether the workload needs operations that the protocol of client programs lacks. */
-    public boolean needsBuiltInClient() {
+    /** Returns whether the workload needs a share consumer, which client programs and old releases lack. */
+    public boolean needsShareConsumer() {
         return false;
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -27,7 +28,8 @@ class GroupMembershipTest {
         };
         WorkloadRecords records = ScriptedConsumer.records(2);
         try (RecordedRun run = new RecordedRun(folder)) {
-            ConsumerClient consumer = ConsumerClient.of(withoutPositions, Duration.ofMillis(pollIntervalMs));
+            ConsumerClient consumer =
+                    ConsumerClient.of(withoutPositions, Map.of("max.poll.interval.ms", pollIntervalMs));
             new GroupMembership(consumer, 1, run.recorder(), records, () -> {})
                     .onPartitionsAssigned(records.partitions());
         }

@@ -46,7 +46,7 @@ class SenderBrakeTest {
                                 "localhost:" + broker.address().getPort()),
                         new ByteArraySerializer(),
                         new ByteArraySerializer()),
-                PollRate.FULL);
+                PollRate.FULL.slowdown());
     }
 
     @AfterEach

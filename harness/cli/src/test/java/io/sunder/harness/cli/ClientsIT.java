@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cli.SunderProcess.Ended;
-import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunSettings;
@@ -41,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the documented adapters and an old Java client against one Kafka cluster. */
+/** Runs the documented adapters against one Kafka cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("clients")
 public class ClientsIT {
@@ -79,7 +78,7 @@ public class ClientsIT {
             return "'" + installed("python") + "' '"
                     + EXAMPLES.resolve("clients").resolve(client) + "'";
         }
-        return client.startsWith("java:") ? client : "'" + installed(client) + "'";
+        return "'" + installed(client) + "'";
     }
 
     private ReusableCluster cluster() {
@@ -100,11 +99,11 @@ public class ClientsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"librdkafka.py", "kafka_python.py", "franz-go", "java:4.1.1"})
+    @ValueSource(strings = {"librdkafka.py", "kafka_python.py", "franz-go"})
     void anAdapterPassesEveryStep(String client) throws InterruptedException {
         Path logs = folder.resolve(client);
         try (AdapterCheck check = new AdapterCheck(
-                ClientChoice.command(command(client), Console.silent()),
+                ClientChoice.command(command(client)),
                 logs,
                 () -> cluster().bootstrapServers(),
                 client.replaceAll("[^a-z]", ""),
@@ -112,9 +111,6 @@ public class ClientsIT {
             for (AdapterCheck.CheckStep step : check.steps()) {
                 assertEquals(new StepResult(StepResult.Status.PASSED, ""), check.attempt(step), step.claim());
             }
-        }
-        if (client.startsWith("java:")) {
-            assertThat(logs.resolve("producer.log")).content().contains("Kafka version: 4.1.1");
         }
     }
 

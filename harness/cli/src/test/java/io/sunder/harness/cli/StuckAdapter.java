@@ -1,6 +1,5 @@
 package io.sunder.harness.cli;
 
-import io.sunder.workloads.adapter.JavaAdapter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -87,7 +87,7 @@ public record ScenarioRun(RunContext run, Scenario written, boolean keepTopics) 
         RunLog log = new RunLog(run.directory().log());
         try {
             console.progressIfSlow("preparing the cluster and the clients");
-            RunClients.checkHandshake(run);
+            RunClients.requireAvailable(run);
             try (TestBed bed = TestBed.setUp(run)) {
                 // External clients need the address, even if the console is quiet.
                 Consumer<String> output = run.externalClients().isPresent() ? console::result : console::detail;

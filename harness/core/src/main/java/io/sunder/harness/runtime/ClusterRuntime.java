@@ -4,6 +4,7 @@ import io.sunder.harness.broker.Capability;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.io.console.ClusterProgress;
 import io.sunder.harness.io.console.Console;
+import io.sunder.workloads.library.LibraryClients;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * A place where nodes run. It creates the cluster of a run, and declares the properties that other code depends on. The
@@ -32,6 +34,11 @@ public interface ClusterRuntime {
 
     /** Creates a cluster and its mesh of links, without starting the nodes. */
     LinkedCluster create(ClusterRequest request);
+
+    /** Returns the class loader for the run's build of kafka-clients. {@code jars} may download them. */
+    default ClassLoader clientLoader(Supplier<List<Path>> jars) {
+        return LibraryClients.loader(jars.get());
+    }
 
     /** Prepares what all runs share, so that a command with many runs fails only once if that is impossible. */
     default void prepare(Console console) {}

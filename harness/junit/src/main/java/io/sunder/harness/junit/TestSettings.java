@@ -61,7 +61,7 @@ final class TestSettings {
         }
         Scenario read = ScenarioFile.parse(source, text, overrides);
         requireConsent(annotation, test, text, read);
-        // The client process would run with this jar, and test its relocated kafka-clients instead of that version.
+        // This jar has relocated Kafka's classes, so their names differ from those in any other kafka-clients.
         if (read.workload().get(Workload.CLIENT).startsWith("java:")) {
             throw new ExtensionConfigurationException("@SunderTest of " + test
                     + " cannot use 'client: java:VERSION'; run such a scenario with 'sunder run'");

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * The anomaly of a violation, and what is known about its cause.
  *
  * @param facts the cause in an application or, if no cause is known, the circumstances; may be empty
- * @param error for the exit of a node, the last error in its log, {@linkplain #withoutNumbers without numbers}
+ * @param error the last error in the log of a node that exited, or the fatal error of a client;
+ *     {@linkplain #withoutNumbers without numbers}
  * @param bugs the tickets of the {@linkplain Recognizers known bugs} that cover it, in whatever version; rarely several
  * @param application for the violation of an application, the topics that it reads, separated by commas
  */

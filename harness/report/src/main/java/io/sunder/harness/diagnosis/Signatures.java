@@ -11,6 +11,7 @@ import io.sunder.histories.check.timeline.EventIndex;
 import io.sunder.histories.check.timeline.NodeIncarnations.Exit;
 import io.sunder.histories.history.ApplicationContract;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
 import io.sunder.histories.verdict.FaultyStep;
@@ -67,10 +68,22 @@ public final class Signatures {
                             example.partition()));
         } else if (found.kind().concernsApplication()) {
             addOfApplication(found);
+        } else if (found.kind() == AnomalyKind.FATAL_ERROR) {
+            found.examples().forEach(this::addFatalError);
         } else {
             addOfHistory(found, false);
             addOfHistory(found, true);
         }
+    }
+
+    /** The verdict has an example of every cause. */
+    private void addFatalError(AnomalyExample example) {
+        Optional<String> cause = Optional.ofNullable(run.history()
+                        .cluster()
+                        .clientErrors()
+                        .get(example.events().get(0)))
+                .map(ClientError::cause);
+        add(new Signature(AnomalyKind.FATAL_ERROR, Set.of(), cause), 1, example.partition());
     }
 
     /** Each example stands for the extent at the same position, and has its cause if the trace shows one. */

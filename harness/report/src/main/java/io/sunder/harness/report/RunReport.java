@@ -136,7 +136,7 @@ public final class RunReport {
         Set<String> all = new LinkedHashSet<>();
         verdict.cause().ifPresent(cause -> all.add(cause.example().partition()));
         all.addAll(bySeverity(verdict).stream()
-                .filter(found -> !found.kind().concernsNode())
+                .filter(found -> !found.kind().concernsProcess())
                 .flatMap(found -> found.extents().stream())
                 .map(Extent::partition)
                 .filter(name -> !name.equals(ApplicationSummary.NO_PARTITION))

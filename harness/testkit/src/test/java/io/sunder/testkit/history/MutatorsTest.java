@@ -29,6 +29,8 @@ class MutatorsTest {
             Map.entry("misplaced-replica", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("offline-log-dir", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("incomplete-flush", "generated histories have no flushes; see FlushesTest"),
+            Map.entry("revoked-read", "generated histories have no reads within a rebalance; see RevokedReadsTest"),
+            Map.entry("fatal-error", "generated histories have no errors of clients; see FatalErrorsTest"),
             Map.entry("lost-result", "generated histories have no application; see MutatedResultsTest"),
             Map.entry("duplicate-result", "generated histories have no application; see MutatedResultsTest"),
             Map.entry("unexpected-result", "generated histories have no application; see MutatedResultsTest"),

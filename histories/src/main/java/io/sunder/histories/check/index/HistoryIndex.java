@@ -80,8 +80,9 @@ public final class HistoryIndex implements HistoryVisitor {
     private final PollIndexer polls = new PollIndexer(this::partition, readDelays);
     private final ReadIndexer reads = new ReadIndexer(this::partition, finalReads);
     private final ProgressTracker progress = new ProgressTracker(partitionIds, clients);
-    private final PositionTracker positions =
-            new PositionTracker(consumers, partitionIds, faults, reads, moves, polls, readDelays, progress.reads());
+    private final Revocations revocations = new Revocations();
+    private final PositionTracker positions = new PositionTracker(
+            consumers, partitionIds, faults, reads, moves, polls, readDelays, revocations, progress.reads());
     private final Map<String, ContractTimeline> contracts = new ConcurrentHashMap<>();
     private Map<Integer, List<StalledService>> stalls = Map.of();
 
@@ -271,6 +272,7 @@ public final class HistoryIndex implements HistoryVisitor {
         if (event.followsGap()) {
             hasGaps = true;
             positions.gapBefore(event.index());
+            revocations.gap();
             finalReads.endAttempts(partitionCount());
         }
     }
@@ -293,6 +295,11 @@ public final class HistoryIndex implements HistoryVisitor {
     /** Returns the index of the named partition, if the history has one. */
     public Optional<PartitionIndex> partition(String name) {
         return Optional.ofNullable(byName.get(name));
+    }
+
+    /** Returns the reads of partitions that members had given up. */
+    public Revocations revocations() {
+        return revocations;
     }
 
     /** Returns the names of the clients. */

@@ -3,6 +3,7 @@ package io.sunder.histories.check.timeline;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.PartitionName;
 import io.sunder.histories.history.event.ApplicationEvent;
+import io.sunder.histories.history.event.ClientError;
 import io.sunder.histories.history.event.ContractEvent;
 import io.sunder.histories.history.event.NodeEvent;
 import io.sunder.histories.history.event.ObserverEvent;
@@ -48,6 +49,7 @@ public final class ClusterTimeline {
     private final Map<String, PartitionTimeline> partitions = new ConcurrentHashMap<>();
     private final Map<String, LocalStart> localStarts = new TreeMap<>();
     private final SortedMap<Long, QuorumEvent> quorum = new TreeMap<>();
+    private final Map<Long, ClientError> clientErrors = new TreeMap<>();
     private final Map<String, NavigableMap<Long, ContractEvent>> contractEvents = new TreeMap<>();
     private final ApplicationTimeline application = new ApplicationTimeline();
     private final List<Recovery> recoveries = new ArrayList<>();
@@ -64,6 +66,8 @@ public final class ClusterTimeline {
             onReports(reports, event);
         } else if (value instanceof NodeEvent node) {
             incarnations.add(node, event.index());
+        } else if (value instanceof ClientError error) {
+            clientErrors.put(event.index(), error);
         } else if (value instanceof RecoveryReport report) {
             recoveries.add(new Recovery(report, event.index()));
         } else if (value instanceof ObserverEvent.LocalStartOffsets starts) {
@@ -78,6 +82,11 @@ public final class ClusterTimeline {
         } else if (value instanceof ApplicationEvent ofApplication) {
             application.add(ofApplication, event.index(), event.time());
         }
+    }
+
+    /** Returns the fatal errors of the workload's Java clients, by event index. */
+    public Map<Long, ClientError> clientErrors() {
+        return Collections.unmodifiableMap(clientErrors);
     }
 
     private void onReports(PartitionReports all, Event event) {

@@ -78,6 +78,7 @@ public final class EventJson {
     public static ObserverEvent observer(String f, JsonNode value, long timeNanos) {
         return switch (f) {
             case NodeEvent.F -> StrictJson.read(value, VALUE, NodeEvent.class);
+            case ClientError.F -> StrictJson.read(value, VALUE, ClientError.class);
             case RecoveryReport.F -> StrictJson.read(value, VALUE, RecoveryReport.class);
             case QuorumEvent.F -> StrictJson.read(value, VALUE, QuorumEvent.class);
             case ContractEvent.F -> StrictJson.read(value, VALUE, ContractEvent.class);

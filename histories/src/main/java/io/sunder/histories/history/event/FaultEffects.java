@@ -49,6 +49,8 @@ public final class FaultEffects {
                 "halves",
                 "bridge",
                 "majority-ring"),
+        /** Requests on these links get an error that their receiver has not sent. */
+        INJECTED_ERROR(false),
         /** These nodes are disconnected from a controller, so they may not learn of a new leader. */
         CONTROLLER_PARTITION(true),
         /** The processes of these nodes are killed, or halt without a shutdown. */

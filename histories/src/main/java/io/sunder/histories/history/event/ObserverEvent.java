@@ -11,6 +11,7 @@ public sealed interface ObserverEvent extends RunEvent
                 ObserverEvent.LocalStartOffsets,
                 ObserverEvent.External,
                 NodeEvent,
+                ClientError,
                 RecoveryReport,
                 QuorumEvent,
                 ContractEvent,

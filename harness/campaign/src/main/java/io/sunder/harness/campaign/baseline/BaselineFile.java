@@ -95,9 +95,11 @@ public final class BaselineFile {
                 .map(name -> constant(name, "fact", Fact.values(), Fact::json))
                 .collect(Collectors.toSet());
         Optional<String> error = keys.find("error").map(YamlValue::text);
-        if (error.isPresent() && (error.get().isBlank() || !anomalies.equals(Set.of(AnomalyKind.NODE_EXIT)))) {
+        boolean hasError = !anomalies.isEmpty()
+                && Set.of(AnomalyKind.NODE_EXIT, AnomalyKind.FATAL_ERROR).containsAll(anomalies);
+        if (error.isPresent() && (error.get().isBlank() || !hasError)) {
             throw keys.required("error")
-                    .error("a part of a node's last error, and only the anomaly node-exit, were expected");
+                    .error("a part of an error, and only the anomaly node-exit or fatal-error, were expected");
         }
         Optional<String> bug = keys.find("bug")
                 .map(name -> constant(name, "known bug", Recognizers.bugs().toArray(KnownBug[]::new), KnownBug::ticket)

@@ -4,6 +4,7 @@ import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.extension.Extensions;
 import io.sunder.harness.io.files.ModuleClassPath;
+import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.workloads.application.Application;
 import io.sunder.workloads.workload.Workload;
@@ -29,7 +30,7 @@ public record TestedBuild(String checksum, List<String> unidentified) {
             .distinct()
             .toList());
 
-    private static final Pattern RELEASED_CLIENT = Pattern.compile("java(:[0-9.]+)?");
+    private static final Pattern IDENTIFIED_CLIENT = Pattern.compile("java(:[0-9.]+)?|" + ClientChoice.OF_TARGET);
 
     public TestedBuild {
         unidentified = List.copyOf(unidentified);
@@ -70,7 +71,7 @@ public record TestedBuild(String checksum, List<String> unidentified) {
                 unidentified.add("the target " + target);
             }
         }
-        if (!RELEASED_CLIENT.matcher(client).matches()) {
+        if (!IDENTIFIED_CLIENT.matcher(client).matches()) {
             parts.add(ProgramFiles.checksum(ProgramFiles.namedIn(List.of(client))));
             unidentified.add("the client program");
         }

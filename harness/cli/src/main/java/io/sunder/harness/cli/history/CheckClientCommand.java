@@ -19,17 +19,14 @@ import picocli.CommandLine.Parameters;
         description = {"Tests a client adapter step by step against a healthy broker.", ""},
         footer = {
             "",
-            "Examples:",
+            "Example:",
             "  sunder check client \"python3 adapter.py\"",
-            "  sunder check client java:3.9.1",
             "",
             "Exit codes: 1 if a step failed; else 2 if none passed or the check was stopped; else 0.",
             "Groups and transactions are optional."
         })
 final class CheckClientCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "CLIENT",
-            description = "The command that starts the adapter, as one argument; or java:VERSION.")
+    @Parameters(paramLabel = "CLIENT", description = "The command that starts the adapter, as one argument.")
     private String client = "";
 
     @Option(

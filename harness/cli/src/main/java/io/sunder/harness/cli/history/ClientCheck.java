@@ -42,13 +42,13 @@ public final class ClientCheck {
     /**
      * Runs the steps until one fails, and prints the result of each.
      *
-     * @param client the command that starts the adapter, or {@code java:VERSION}
+     * @param client the command that starts the adapter
      * @param bootstrap the address of an existing cluster, or empty to start one Kafka broker
      * @return an item for each implemented step that was reached; it is untested if the check was stopped during it
      * @throws RunException if the adapter cannot be started
      */
     public List<Item> run(String client, Optional<String> bootstrap) throws InterruptedException {
-        List<String> program = ClientChoice.command(client, console);
+        List<String> program = ClientChoice.command(client);
         String name = "sunder-check-" + Long.toHexString(Instant.now().toEpochMilli());
         try (OrphanGuard guard = OrphanGuard.start();
                 AdapterCheck check = new AdapterCheck(

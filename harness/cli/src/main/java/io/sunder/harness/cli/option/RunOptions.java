@@ -57,7 +57,7 @@ public final class RunOptions {
     @Option(
             names = "--client",
             paramLabel = "CLIENT",
-            description = "The client under test: java, java:VERSION, or the command of a client program.")
+            description = "The client under test: java, java:VERSION, java:target, or the command of a client program.")
     private Optional<String> client = Optional.empty();
 
     @Option(names = "--rate", paramLabel = "N", description = "Sends per second in total; 0 means no limit.")

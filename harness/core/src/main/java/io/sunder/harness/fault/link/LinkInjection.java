@@ -43,7 +43,7 @@ final class LinkInjection implements Injection {
     static final String FAMILY = "links";
 
     private static final PossibleEffects EFFECTS =
-            PossibleEffects.of(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.EXIT);
+            PossibleEffects.of(Effect.PARTITION, Effect.CONTROLLER_PARTITION, Effect.EXIT, Effect.INJECTED_ERROR);
 
     private final LinkMesh mesh;
     private final Map<LinkId, Direction> links;
@@ -189,14 +189,19 @@ final class LinkInjection implements Injection {
         FaultEffects disruption = effect.disruptsLink()
                 ? Effect.PARTITION.on(disrupted).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
                 : FaultEffects.NONE;
-        return disruption.and(Effect.EXIT.on(misledByController()));
+        return disruption
+                .and(Effect.EXIT.on(misledByController()))
+                .and(Effect.INJECTED_ERROR.on(injectsErrors() ? disrupted : List.of()));
+    }
+
+    private boolean injectsErrors() {
+        return effect instanceof FrameEffect frames && frames.action() == FrameEffect.Action.ERROR;
     }
 
     /** Returns the nodes that receive injected errors from a controller. A node may treat such an error as fatal. */
     private List<Integer> misledByController() {
-        boolean injectsErrors = effect instanceof FrameEffect frames && frames.action() == FrameEffect.Action.ERROR;
         return links.keySet().stream()
-                .filter(link -> injectsErrors && controllers.contains(link.to()))
+                .filter(link -> injectsErrors() && controllers.contains(link.to()))
                 .map(link -> Integer.valueOf(link.from()))
                 .toList();
     }

@@ -82,7 +82,7 @@ public final class MavenClassPath {
     public List<Path> resolveClients() {
         progress.step("resolving kafka-clients " + version);
         try {
-            return resolve(List.of("org.slf4j:slf4j-simple:1.7.36", "org.apache.kafka:kafka-clients:" + version));
+            return resolve(List.of("org.apache.kafka:kafka-clients:" + version));
         } catch (ClusterException e) {
             throw new ClusterException(
                     "kafka-clients " + version

@@ -1,5 +1,7 @@
 package io.sunder.harness.run.phase;
 
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.BuiltInBroker;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.ScenarioException;
@@ -17,10 +19,12 @@ import io.sunder.workloads.adapter.ProgramClients;
 import io.sunder.workloads.client.PollRate;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
+import io.sunder.workloads.library.LibraryClients;
 import io.sunder.workloads.workload.TxnWorkload;
 import io.sunder.workloads.workload.Workload;
 import io.sunder.workloads.workload.WorkloadSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +42,7 @@ public final class RunClients implements AutoCloseable {
     private final Optional<ProgramClients> programs;
     private final Optional<OrphanGuard> guard;
     private final Optional<AdapterHello> hello;
-    private final PollRate pollRate;
+    private final KafkaClients kafka;
 
     private volatile Optional<RunJournal> journal = Optional.empty();
 
@@ -46,7 +50,6 @@ public final class RunClients implements AutoCloseable {
     public RunClients(RunContext run) {
         Scenario scenario = run.scenario();
         Console console = run.console();
-        this.pollRate = RunWorkload.pollRate(scenario);
         Set<String> configured = ConcurrentHashMap.newKeySet();
         configured.addAll(scenario.workload().get(Workload.PRODUCER).keySet());
         configured.addAll(scenario.workload().get(Workload.CONSUMER).keySet());
@@ -79,12 +82,34 @@ public final class RunClients implements AutoCloseable {
                 }
             }
         };
-        Optional<List<String>> command =
-                ClientChoice.program(scenario).map(client -> ClientChoice.command(client, console));
+        Optional<List<String>> command = ClientChoice.program(scenario).map(ClientChoice::command);
         this.guard = command.map(unused -> OrphanGuard.start());
         this.programs = command.map(
                 words -> programs(run, guard.orElseThrow().guarded(words), scenario.plannedPartitions(), notes));
         this.hello = prepare(scenario.workload());
+        this.kafka = programs.isPresent() ? programs.get() : javaClients(run);
+    }
+
+    /** The clients of a build with mutants get the property that switches them on, like its nodes. */
+    private static KafkaClients javaClients(RunContext run) {
+        Scenario scenario = run.scenario();
+        PollRate rate = RunWorkload.pollRate(scenario);
+        if (!ClientChoice.isLibrary(scenario)) {
+            return KafkaClients.network(rate);
+        }
+        List<String> defects = BuiltInBroker.defectsIn(scenario.cluster().properties());
+        boolean planted = !defects.isEmpty()
+                && ClientChoice.owner(scenario)
+                        .filter(ApacheKafka::mayPlantDefects)
+                        .isPresent();
+        return new LibraryClients(
+                library(run),
+                rate,
+                planted ? Map.of(BuiltInBroker.DEFECT_PROPERTY, String.join(",", defects)) : Map.of());
+    }
+
+    private static ClassLoader library(RunContext run) {
+        return run.settings().runtime().clientLoader(() -> ClientChoice.jars(run.scenario(), run.console()));
     }
 
     private static ProgramClients programs(
@@ -116,16 +141,16 @@ public final class RunClients implements AutoCloseable {
         return this;
     }
 
-    /** Throws {@link ScenarioException} if the client program does not start or fails the handshake. */
-    public static void checkHandshake(RunContext run) {
+    /** Throws {@link ScenarioException} if a library is unavailable, or a program fails its handshake. */
+    public static void requireAvailable(RunContext run) {
+        if (ClientChoice.isLibrary(run.scenario())) {
+            library(run);
+        }
         ClientChoice.program(run.scenario()).ifPresent(client -> {
             run.console().detail("client    " + SecretSettings.maskedText(client));
             try (OrphanGuard guard = OrphanGuard.start();
-                    ProgramClients probe = programs(
-                            run,
-                            guard.guarded(ClientChoice.command(client, run.console())),
-                            List.of(),
-                            alsoThrown -> {})) {
+                    ProgramClients probe =
+                            programs(run, guard.guarded(ClientChoice.command(client)), List.of(), alsoThrown -> {})) {
                 String workload = run.scenario().workload().kind().name();
                 if (probe.handshake().lacks(workload)) {
                     throw ClientChoice.invalidClient(client, "it does not list " + workload + " among its workloads");
@@ -137,13 +162,13 @@ public final class RunClients implements AutoCloseable {
         });
     }
 
-    /** Returns what the client program has declared, or empty for the built-in client. */
+    /** Returns what the client program has declared, or empty for a Java client. */
     public Optional<AdapterHello> hello() {
         return hello;
     }
 
     KafkaClients kafka() {
-        return programs.isPresent() ? programs.get() : KafkaClients.network(pollRate);
+        return kafka;
     }
 
     @Override

@@ -239,9 +239,9 @@ public final class RequestComparison {
         });
     }
 
-    /** A client program has its own names, and reports those that it ignores. */
+    /** Other clients have their own names. A program reports those that it ignores. */
     private void compareClients(WorkloadSettings workload) {
-        boolean builtIn = ClientChoice.program(scenario).isEmpty();
+        boolean builtIn = ClientChoice.isBuiltIn(scenario);
         new TreeMap<>(workload.get(Workload.PRODUCER)).forEach((name, value) -> {
             String used =
                     workload.transactorProperties().getOrDefault(name, value).toString();

@@ -29,7 +29,6 @@ public final class RunProvenance {
     private static final Pattern COMMIT = Pattern.compile("Kafka commitId: (\\p{XDigit}{1,64})");
 
     private static final String MAVEN_DESCRIPTOR = "/META-INF/maven/io.sunder/sunder-core/pom.properties";
-    private static final String KAFKA_CLIENTS = "kafka-clients";
 
     private RunProvenance() {}
 
@@ -70,7 +69,6 @@ public final class RunProvenance {
     public static Provenance of(RunSettings settings, RunningNodes nodes, Optional<AdapterHello> hello) {
         Scenario scenario = settings.scenario();
         Target target = settings.cluster().target();
-        String client = scenario.workload().get(Workload.CLIENT);
         return new Provenance(
                 sunderVersion(),
                 SecretSettings.maskedText(scenario.about()),
@@ -79,8 +77,8 @@ public final class RunProvenance {
                         .skip(1)
                         .map(Target::toString)
                         .toList(),
-                client(client, hello),
-                client.equals(Workload.CLIENT.defaultValue()),
+                client(scenario, hello),
+                ClientChoice.isBuiltIn(scenario),
                 plantedDefects(settings),
                 scenario.requirements().words(),
                 ChangedSettings.of(settings, nodes.defaults(), nodes.configuration()),
@@ -89,14 +87,14 @@ public final class RunProvenance {
                         .toList());
     }
 
-    /** A build with mutants differs from the release only in its server. */
+    /** The scenario of a mutant selects the client that it needs. */
     private static Optional<String> untestedClients(RunSettings settings) {
         Target target = settings.cluster().target();
         boolean builtIn = settings.scenario().workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
         return builtIn && target instanceof ApacheKafka kafka && !kafka.isDescribed() && !kafka.mayPlantDefects()
                 ? Optional.of(
                         "the producer and the consumer of this build were not tested; the workload used kafka-clients "
-                                + ApacheKafka.DEFAULT_VERSION)
+                                + ApacheKafka.DEFAULT_VERSION + ", and not the client " + ClientChoice.OF_TARGET)
                 : Optional.empty();
     }
 
@@ -133,12 +131,18 @@ public final class RunProvenance {
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    private static Software client(String client, Optional<AdapterHello> hello) {
-        if (client.equals(Workload.CLIENT.defaultValue())) {
-            return new Software(KAFKA_CLIENTS, Optional.of(AppInfoParser.getVersion()), Optional.empty());
+    private static Software client(Scenario scenario, Optional<AdapterHello> hello) {
+        String client = scenario.workload().get(Workload.CLIENT);
+        if (ClientChoice.isBuiltIn(scenario)) {
+            return new Software(Provenance.JAVA_CLIENT, Optional.of(AppInfoParser.getVersion()), Optional.empty());
+        }
+        Optional<ApacheKafka> owner = ClientChoice.owner(scenario);
+        if (owner.isPresent()) {
+            Optional<String> build = owner.get().build().map(checksum -> "build " + checksum);
+            return new Software(Provenance.JAVA_CLIENT, owner.get().expectedVersion(), build);
         }
         if (ClientChoice.release(client).isPresent()) {
-            return new Software(KAFKA_CLIENTS, ClientChoice.release(client), Optional.empty());
+            return new Software(Provenance.JAVA_CLIENT, ClientChoice.release(client), Optional.empty());
         }
         String command = SecretSettings.maskedText(client).strip().replaceAll("\\s+", " ");
         return new Software(

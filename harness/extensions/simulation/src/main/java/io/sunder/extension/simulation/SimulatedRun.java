@@ -8,6 +8,7 @@ import io.sunder.extension.simulation.runtime.WorkerMessage;
 import io.sunder.extension.simulation.runtime.WorkerRequest;
 import io.sunder.extension.simulation.runtime.WorkerTask;
 import io.sunder.extension.simulation.runtime.WorkerTuning;
+import io.sunder.harness.broker.ProgramFiles;
 import io.sunder.harness.broker.Security;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
@@ -22,6 +23,7 @@ import io.sunder.harness.io.yaml.SecretSettings;
 import io.sunder.harness.report.SimulationRecord;
 import io.sunder.harness.report.SimulationTotals;
 import io.sunder.harness.run.directory.RunDirectory;
+import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.Interruption.StoppedException;
 import io.sunder.harness.run.plan.JvmSizing;
 import io.sunder.harness.run.plan.RunContext;
@@ -34,7 +36,6 @@ import io.sunder.harness.runtime.process.InstrumentedJar;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
-import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,10 +66,8 @@ final class SimulatedRun {
                         (target.existingCluster().isPresent() ? "the existing cluster " : "the target file ") + target);
             }
         }
-        String client = scenario.workload().get(Workload.CLIENT);
-        if (!client.equals(Workload.CLIENT.defaultValue())) {
-            problems.add("the client adapter '" + SecretSettings.maskedText(client) + "'");
-        }
+        ClientChoice.program(scenario)
+                .ifPresent(client -> problems.add("the client adapter '" + SecretSettings.maskedText(client) + "'"));
 
         if (!scenario.cluster().security().equals(Security.NONE)) {
             problems.add("the TLS or SASL of 'security'");
@@ -107,6 +106,14 @@ final class SimulatedRun {
                     .map(Path::of)
                     .forEach(inputs::add);
         }
+        List<Path> library =
+                ClientChoice.isLibrary(run.scenario()) ? ClientChoice.jars(run.scenario(), console) : List.of();
+        List<String> client = installation.client(library);
+        if (!library.isEmpty()) {
+            builds.put("client", ProgramFiles.checksum(library));
+            client.stream().map(Path::of).forEach(inputs::add);
+        }
+
         List<String> options = new ArrayList<>();
         run.scenario().workload().application().ifPresent(application -> {
             builds.put("application", SimulatedApplication.build(application));
@@ -115,7 +122,9 @@ final class SimulatedRun {
         });
         console.progress("starting the simulation");
         WorkerMessage result = simulate(
-                run, task(run, installation, tuning, options, inputs), request(run, written, classPaths, plugins));
+                run,
+                task(run, installation, tuning, options, inputs),
+                request(run, written, classPaths, plugins, client));
         sealSchedule(run.directory().schedule());
         if (run.stop().isRequested()) {
             throw stopped(run);
@@ -144,7 +153,11 @@ final class SimulatedRun {
     }
 
     private static WorkerRequest request(
-            RunContext run, Scenario written, Map<String, List<String>> classPaths, Map<String, List<String>> plugins) {
+            RunContext run,
+            Scenario written,
+            Map<String, List<String>> classPaths,
+            Map<String, List<String>> plugins,
+            List<String> client) {
         Duration readyTimeout = run.settings().readyTimeout();
         Duration timeLimit = written.limits()
                 .time()
@@ -162,6 +175,7 @@ final class SimulatedRun {
                 timeLimit.toMillis(),
                 classPaths,
                 plugins,
+                client,
                 run.settings().cluster().newerVersions(),
                 LogLevel.valueOf(run.settings().simulation().logLevel().name()),
                 run.settings().jvmOptions().contains(InstrumentedJar.OPTION));

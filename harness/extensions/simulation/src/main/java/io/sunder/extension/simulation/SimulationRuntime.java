@@ -1,6 +1,7 @@
 package io.sunder.extension.simulation;
 
 import io.sunder.extension.simulation.runtime.SimulatedCluster;
+import io.sunder.extension.simulation.runtime.WorkerContext;
 import io.sunder.extension.simulation.runtime.WorkerHost;
 import io.sunder.extension.simulation.runtime.WorkerHosts;
 import io.sunder.extension.simulation.runtime.WorkerInstallation;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Runs the nodes, the links and the clients in a deterministic simulation. Only a worker can create its cluster. */
 public final class SimulationRuntime implements WorkerRuntime {
@@ -50,6 +52,11 @@ public final class SimulationRuntime implements WorkerRuntime {
     public LinkedCluster create(ClusterRequest request) {
         return LinkedCluster.withLocalLinks(
                 request, mesh -> SimulatedCluster.create(request.spec(), request.directory()));
+    }
+
+    @Override
+    public ClassLoader clientLoader(Supplier<List<Path>> jars) {
+        return WorkerContext.clientLoader();
     }
 
     @Override

@@ -4,8 +4,10 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.proxy.frame.NewerVersions;
 import io.sunder.simulator.ProgramClassLoader;
+import io.sunder.simulator.kernel.Isolation;
 import io.sunder.simulator.kernel.Simulation;
 import io.sunder.simulator.shim.ProcessLog.LogLevel;
+import io.sunder.workloads.library.LibraryClients;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What the nodes of a simulation get from its worker: their classes and their log level. */
-final class WorkerContext implements AutoCloseable {
+/** What the nodes and clients of a simulation get from its worker: their classes and their log level. */
+public final class WorkerContext implements AutoCloseable {
     /** The loaders of this JVM, by class path. They are kept, so that their code stays compiled. */
     private final Map<List<String>, ClassLoader> loaders;
 
@@ -46,6 +48,21 @@ final class WorkerContext implements AutoCloseable {
                         List.of(LibraryHooks.class.getName(), CoverageProbes.class.getName())));
         Objects.requireNonNull(request.plugins().get(target.toString())).forEach(jar -> loader.append(Path.of(jar)));
         return loader;
+    }
+
+    /** Returns the loader of the kafka-clients that the current simulation tests. */
+    public static ClassLoader clientLoader() {
+        WorkerContext worker = current();
+        Isolation.enterInitializer();
+        try {
+            return worker.loaders.computeIfAbsent(
+                    worker.request.client(),
+                    jars -> new ProgramClassLoader(
+                            jars.stream().map(Path::of).toList(),
+                            List.of(LibraryHooks.class.getName(), LibraryClients.LOGGING)));
+        } finally {
+            Isolation.exitInitializer();
+        }
     }
 
     /** Counts a new cluster, and returns how many were created before it. */

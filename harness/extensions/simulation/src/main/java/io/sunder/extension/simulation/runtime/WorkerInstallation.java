@@ -75,6 +75,7 @@ public final class WorkerInstallation {
     private final String harnessBuild;
     private final Map<Target, NodeClassPath> targets = new HashMap<>();
     private final Map<Path, String> plugins = new HashMap<>();
+    private final Map<List<Path>, List<String>> clients = new HashMap<>();
     private ClusterProgress progress;
 
     /** The rewritten jars of a target, the originals, and a checksum of those. */
@@ -135,6 +136,7 @@ public final class WorkerInstallation {
     }
 
     private synchronized void retainReleases() {
+        clients.clear();
         targets.keySet()
                 .removeIf(target -> !Target.isReleased(target.toString())
                         || target.toString().endsWith("-SNAPSHOT"));
@@ -187,6 +189,18 @@ public final class WorkerInstallation {
             return new NodeClassPath(
                     rewritten.stream().map(Path::toString).toList(), jars, ProgramFiles.checksum(jars));
         });
+    }
+
+    /** Returns the jars of another kafka-clients, rewritten like those of Sunder's own. */
+    public synchronized List<String> client(List<Path> jars) {
+        return clients.computeIfAbsent(
+                jars,
+                unused -> ClusterException.wrapIo(
+                                "the client cannot be prepared for simulation",
+                                () -> cache.rewritten(jars, List.of(LibraryHooks.class), jar -> false))
+                        .stream()
+                        .map(Path::toString)
+                        .toList());
     }
 
     /** Returns the rewritten jars of a target's plug-ins. Their code is not preempted. */

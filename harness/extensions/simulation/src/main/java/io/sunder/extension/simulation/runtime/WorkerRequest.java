@@ -13,6 +13,7 @@ import java.util.Map;
  * @param timeLimitMillis the virtual time after which the simulation counts as stuck
  * @param classPaths the rewritten jars of each target that the nodes may run
  * @param plugins the rewritten jars that each target needs in addition for this scenario
+ * @param client the rewritten jars of the workload's kafka-clients; empty for the built-in one
  * @param newerVersions see {@link NewerVersions}
  * @param logLevel below INFO, each node also writes a {@code debug.log}
  * @param coverage whether to write the code coverage to the run directory
@@ -25,6 +26,7 @@ public record WorkerRequest(
         long timeLimitMillis,
         Map<String, List<String>> classPaths,
         Map<String, List<String>> plugins,
+        List<String> client,
         List<NewerVersions.Definition> newerVersions,
         LogLevel logLevel,
         boolean coverage) {}

@@ -1,8 +1,9 @@
-package io.sunder.workloads.adapter;
+package io.sunder.harness.cli;
 
 import io.sunder.histories.history.EventType;
 import io.sunder.workloads.client.ClientErrors;
 import io.sunder.workloads.client.ClientErrors.Attempts;
+import io.sunder.workloads.client.PartitionNames;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/**
- * The client program for {@code client: java:VERSION}. It runs with another release of kafka-clients on its class path,
- * so it uses only APIs that have existed since 2.8.
- */
+/** A client program that needs nothing but the class path of the tests. */
 public final class JavaAdapter implements ConsumerRebalanceListener {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -169,7 +167,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
     }
 
     private static TopicPartition partition(JsonNode name) {
-        return ClientProgram.partition(name.asString());
+        return PartitionNames.parse(name.asString());
     }
 
     private static Map<String, Object> config(JsonNode request) {
@@ -182,7 +180,7 @@ public final class JavaAdapter implements ConsumerRebalanceListener {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         request.path("offsets")
                 .forEachEntry(
-                        (key, next) -> offsets.put(ClientProgram.partition(key), new OffsetAndMetadata(next.asLong())));
+                        (key, next) -> offsets.put(PartitionNames.parse(key), new OffsetAndMetadata(next.asLong())));
         return offsets;
     }
 
