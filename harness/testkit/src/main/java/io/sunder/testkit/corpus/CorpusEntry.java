@@ -3,6 +3,7 @@ package io.sunder.testkit.corpus;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.PlannedRun;
 import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.Runtimes;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
@@ -48,10 +49,15 @@ public record CorpusEntry(String name, String text, Optional<String> defect) {
         return new CorpusEntry(prefix + defect.toLowerCase(Locale.ROOT), text, Optional.of(defect));
     }
 
-    /** Returns the runtime of a scenario: a simulation, unless its client is a separate program. */
+    /**
+     * Returns the runtime of a scenario: a simulation, unless its client is a program or another release. The one
+     * scenario with such a release has shown its bug only with real sockets.
+     */
     public static ClusterRuntime runtimeOf(Scenario scenario) {
-        boolean builtInClient = scenario.workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());
-        return builtInClient ? Runtimes.forExactReplay() : Runtimes.byDefault();
+        String client = scenario.workload().get(Workload.CLIENT);
+        return !ClientChoice.isCommand(client) && ClientChoice.release(client).isEmpty()
+                ? Runtimes.forExactReplay()
+                : Runtimes.byDefault();
     }
 
     /** Returns the planned run. Its text has no comments, so that it changes only if the run does. */

@@ -25,6 +25,8 @@ enum AnomalyFamily {
             + " hanging-transaction"),
     /** A group continues at its committed offsets. */
     PROCESSING("lost-commit group-skip twice-processed lost-processing"),
+    /** The producer and the consumer keep the promises of their Javadoc. */
+    CLIENT("incomplete-flush revoked-read fatal-error"),
     /** All nodes follow one committed metadata log. A node that notices a conflict with its own log exits. */
     METADATA("lost-metadata stalled-metadata metadata-divergence misplaced-replica node-exit"),
     /** Everything advances after the last heal. */

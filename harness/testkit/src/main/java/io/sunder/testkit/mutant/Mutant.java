@@ -157,13 +157,14 @@ public final class Mutant {
         return anomalies.contains(anomaly);
     }
 
-    /** Returns whether a node of a run has recorded that this mutant changed its behaviour. */
+    /** Returns whether a node or a client of a run has recorded that this mutant changed its behaviour. */
     public boolean tookEffectIn(RunDirectory run) {
         if (!Files.isDirectory(run.nodes())) { // the run failed before any node started
             return false;
         }
         try (Stream<Path> nodes = Files.list(run.nodes())) {
-            for (Path log : nodes.map(node -> new NodeFiles(node).log()).toList()) {
+            for (Path log : Stream.concat(nodes.map(node -> new NodeFiles(node).log()), Stream.of(run.log()))
+                    .toList()) {
                 if (Files.exists(log)
                         && Files.readString(log, StandardCharsets.ISO_8859_1)
                                 .contains(MutantSwitch.TOOK_EFFECT + name + "\n")) {

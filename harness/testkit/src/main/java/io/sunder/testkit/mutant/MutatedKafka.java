@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -47,6 +48,19 @@ public final class MutatedKafka implements DefectCatalogue.Build {
     public static final String VERSION = "4.4.0";
 
     private static final Site PROPERTIES_LOADED = new Site("kafka.Kafka$", "getPropsFromArgs", "Utils.loadProps", 1, 1);
+    private static final List<Site> CLIENTS_CONFIGURED = List.of(
+            new Site(
+                    "org.apache.kafka.clients.producer.KafkaProducer",
+                    "<init>",
+                    "ProducerConfig.appendSerializerToConfig",
+                    1,
+                    1),
+            new Site(
+                    "org.apache.kafka.clients.consumer.KafkaConsumer",
+                    "<init>",
+                    "ConsumerConfig.appendDeserializerToConfig",
+                    1,
+                    1));
     private static final String SWITCH = Type.getInternalName(MutantSwitch.class);
 
     private static @Nullable Path home;
@@ -129,7 +143,10 @@ public final class MutatedKafka implements DefectCatalogue.Build {
 
     /** Returns the new and the changed files of each jar. */
     private static Map<Path, Map<String, byte[]>> patches(List<Path> jars, List<Mutant> mutants) throws IOException {
-        TreeSet<String> missing = new TreeSet<>(List.of(PROPERTIES_LOADED.classFile()));
+        List<String> configuring = Stream.concat(Stream.of(PROPERTIES_LOADED), CLIENTS_CONFIGURED.stream())
+                .map(Site::classFile)
+                .toList();
+        TreeSet<String> missing = new TreeSet<>(configuring);
         mutants.forEach(mutant -> missing.add(mutant.site().classFile()));
         Map<Path, Map<String, byte[]>> patches = new LinkedHashMap<>();
         for (Path jar : jars) {
@@ -143,7 +160,7 @@ public final class MutatedKafka implements DefectCatalogue.Build {
                 }
             }
             missing.removeAll(files.keySet());
-            if (files.containsKey(PROPERTIES_LOADED.classFile())) {
+            if (configuring.stream().anyMatch(files::containsKey)) {
                 try (InputStream in = MutantSwitch.class.getResourceAsStream("/" + SWITCH + ".class")) {
                     files.put(SWITCH + ".class", Objects.requireNonNull(in).readAllBytes());
                 }
@@ -170,6 +187,10 @@ public final class MutatedKafka implements DefectCatalogue.Build {
         if (file.equals(PROPERTIES_LOADED.classFile())) {
             configureSwitch(PROPERTIES_LOADED.find(type), mutants);
         }
+        CLIENTS_CONFIGURED.stream()
+                .filter(site -> site.classFile().equals(file))
+                .forEach(site -> configureClient(site.find(type)));
+
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
@@ -183,6 +204,13 @@ public final class MutatedKafka implements DefectCatalogue.Build {
         code.add(new MethodInsnNode(
                 Opcodes.INVOKESTATIC, SWITCH, "configure", "(Ljava/util/Properties;Ljava/lang/String;)V"));
         loaded.method().instructions.insert(loaded.instruction(), code);
+    }
+
+    private static void configureClient(Site.Found configured) {
+        InsnList code = new InsnList();
+        code.add(new InsnNode(Opcodes.DUP));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, SWITCH, "configureClient", "(Ljava/util/Map;)V"));
+        configured.method().instructions.insert(configured.instruction(), code);
     }
 
     private static void write(Map<Path, Map<String, byte[]>> patches, Path libs) throws IOException {

@@ -44,9 +44,6 @@ class RecordedKindsTest {
             AnomalyKind.G1C, READS_FIRST,
             AnomalyKind.G1C_PROCESS, READS_FIRST,
             AnomalyKind.G1C_REALTIME, READS_FIRST,
-            AnomalyKind.INCOMPLETE_FLUSH,
-                    "It is a bug of the producer (KAFKA-19479). Only the built-in client flushes, and its version of"
-                            + " kafka-clients has the fix. Mutants change only the nodes.",
             AnomalyKind.INT_NONMONOTONIC_POLL,
                     "Kafka's consumer discards the records below its position, whatever a broker sends. It takes a"
                             + " client with that bug, and Sunder has none.");

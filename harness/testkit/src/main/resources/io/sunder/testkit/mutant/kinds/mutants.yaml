@@ -63,3 +63,29 @@ mutants:
     in: org.apache.kafka.coordinator.transaction.TransactionMetadata.completeTransitionTo
     at: TransactionMetadata.producerId
     skip: true
+
+  - name: flush-does-not-wait
+    area: producer
+    about: A flush starts to send the producer's batches, and returns without waiting for them.
+    breaks: [client]
+    in: org.apache.kafka.clients.producer.KafkaProducer.flush
+    at: RecordAccumulator.awaitFlushCompletion
+    skip: true
+
+  - name: revoked-partitions-kept
+    area: consumer
+    about: A member with an eager assignor keeps fetching its partitions while it rejoins the group.
+    breaks: [client, processing]
+    in: org.apache.kafka.clients.consumer.internals.ConsumerCoordinator.onJoinPrepare
+    at: SubscriptionState.assignFromSubscribed
+    use: 2
+    of: 3
+    skip: true
+
+  - name: reset-policy-ignored
+    area: consumer
+    about: A consumer whose position is out of range throws an exception, although it has a policy for the reset.
+    breaks: [client]
+    in: org.apache.kafka.clients.consumer.internals.FetchCollector.handleInitializeErrors
+    at: SubscriptionState.hasDefaultOffsetResetPolicy
+    returns: false
