@@ -47,10 +47,8 @@ class TrunkNightIT {
 
         assertThat(outcome()).as(output).isIn("passed", "pending");
         assertThat(output)
-                .contains(
-                        "the producer and the consumer of this build were not tested",
-                        "not tested (the target lacks them): tiered-storage")
-                .doesNotContain("replication checked in", "the build lacks");
+                .contains("not tested (the target lacks them): tiered-storage")
+                .doesNotContain("replication checked in", "the build lacks", "of this build were not tested");
         assertThat(Files.readString(directory.resolve("night/coverage/changed-lines.txt")))
                 .containsPattern("never +kafka/server/AclApis.scala")
                 .containsPattern("often +kafka/server/BrokerServer.scala");

@@ -9,6 +9,7 @@ import io.sunder.extension.hunt.template.EpisodeProperty;
 import io.sunder.extension.hunt.template.EventTemplates;
 import io.sunder.extension.hunt.template.FaultTemplate;
 import io.sunder.extension.hunt.template.FaultTemplates;
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.error.ScenarioException;
@@ -24,12 +25,14 @@ import io.sunder.harness.fault.random.FaultChain;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.harness.run.Adaptation;
 import io.sunder.harness.run.Validation;
+import io.sunder.harness.run.plan.ClientChoice;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.Limits;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.workloads.time.Clock;
+import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -315,7 +318,9 @@ final class EpisodeGenerator implements Episodes {
                 episode.topics().stream()
                         .map(one -> one.replicationFactor() == 1 ? one : one.inheriting(settings.properties()))
                         .toList(),
-                episode.workload(),
+                Target.parse(settings.target()) instanceof ApacheKafka
+                        ? episode.workload().with(Workload.CLIENT, ClientChoice.OF_TARGET)
+                        : episode.workload(),
                 limits(plan.features()),
                 seed,
                 Requirements.CONTRACT,
