@@ -27,7 +27,7 @@ public final class RemoteStore {
     private static final String METADATA = "rlmm.config.remote.log.metadata.";
 
     /** Moves a segment within a second, with few threads. With Kafka's defaults, that takes more than five minutes. */
-    private static final Map<String, String> TUNING = Map.ofEntries(
+    public static final Map<String, String> TUNING = Map.ofEntries(
             Map.entry("log.initial.task.delay.ms", "100"),
             Map.entry("log.retention.check.interval.ms", "200"),
             Map.entry("remote.log.manager.task.interval.ms", "200"),

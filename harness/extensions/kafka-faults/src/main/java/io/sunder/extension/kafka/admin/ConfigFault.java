@@ -62,7 +62,7 @@ public record ConfigFault(Optional<String> topic, Optional<Selector> brokers, Ma
             .excludedFromRandom("the settings must be specified");
 
     /** Broker settings that topics inherit and that determine the contract. The contract is read from the topics. */
-    private static final Set<String> CONTRACT_SETTINGS = Set.of(
+    public static final Set<String> CONTRACT_SETTINGS = Set.of(
             "min.insync.replicas",
             "unclean.leader.election.enable",
             "log.cleanup.policy",
