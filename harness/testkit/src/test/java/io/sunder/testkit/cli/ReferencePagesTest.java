@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.extension.application.scenario.ApplicationSyntax;
 import io.sunder.extension.hunt.feature.Features;
+import io.sunder.extension.hunt.template.ChangeableSetting;
 import io.sunder.extension.hunt.template.EpisodeProperty;
+import io.sunder.extension.hunt.template.Exclusion;
 import io.sunder.extension.hunt.template.FaultTemplate;
 import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.harness.broker.TargetFileSyntax;
@@ -30,11 +32,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -97,18 +101,44 @@ class ReferencePagesTest {
     @Test
     void huntFeaturesAreUpToDate() throws IOException {
         Stream<String> features = Features.ALL.stream()
-                .map(feature -> row(
-                        code(feature.name()),
-                        keywords(feature.needs()),
-                        keywords(feature.excludes()),
-                        keywords(feature.provides())));
+                .map(feature -> row(code(feature.name()), keywords(feature.needs()), keywords(feature.provides())));
         Stream<String> templates =
                 Stream.concat(templates(FaultTemplates.ALL, ""), templates(FaultTemplates.SIMULATED, "yes"));
 
-        assertSection(
-                "reference/hunt-features.md", "features", table("Feature | Needs | Not with | Provides", features));
+        assertSection("reference/hunt-features.md", "features", table("Feature | Needs | Provides", features));
         assertSection(
                 "reference/hunt-features.md", "templates", table("Needs | Templates | Only in simulation", templates));
+    }
+
+    @Test
+    void theExclusionsOfHuntsAreUpToDate() throws IOException {
+        Map<Exclusion, List<String>> names = new LinkedHashMap<>();
+        BiConsumer<String, List<Exclusion>> add = (name, exclusions) -> exclusions.forEach(exclusion ->
+                names.computeIfAbsent(exclusion, key -> new ArrayList<>()).add(code(name)));
+        Features.ALL.forEach(feature -> add.accept(feature.name(), feature.exclusions()));
+        Stream.concat(FaultTemplates.ALL.stream(), FaultTemplates.SIMULATED.stream())
+                .forEach(template -> add.accept(template.name(), template.exclusions()));
+        Stream<String> rows = names.entrySet().stream()
+                .map(entry -> row(
+                        String.join(", ", entry.getValue()),
+                        keywords(entry.getKey().properties()),
+                        entry.getKey().reason()));
+
+        assertSection(
+                "reference/hunt-features.md", "exclusions", table("Features and templates | Not with | Reason", rows));
+    }
+
+    @Test
+    void theSettingsThatHuntsLeaveOutAreUpToDate() throws IOException {
+        Map<String, String> names = ChangeableSetting.ALL.stream()
+                .filter(setting -> setting.whyLeftOut().isPresent())
+                .collect(Collectors.groupingBy(
+                        setting -> setting.whyLeftOut().orElseThrow(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(setting -> code(setting.name()), Collectors.joining(", "))));
+        Stream<String> rows = names.entrySet().stream().map(entry -> row(entry.getValue(), entry.getKey()));
+
+        assertSection("reference/hunt-features.md", "unchanged-settings", table("Settings | Reason", rows));
     }
 
     /** Returns one row for each precondition, without the templates that only random schedules use. */

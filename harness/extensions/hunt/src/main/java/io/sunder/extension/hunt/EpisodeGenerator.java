@@ -9,6 +9,7 @@ import io.sunder.extension.hunt.template.EpisodeProperty;
 import io.sunder.extension.hunt.template.EventTemplates;
 import io.sunder.extension.hunt.template.FaultTemplate;
 import io.sunder.extension.hunt.template.FaultTemplates;
+import io.sunder.extension.hunt.template.InitialSettings;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Target;
@@ -159,13 +160,24 @@ final class EpisodeGenerator implements Episodes {
 
     private FaultChain chain(PlannedFault fault, FeatureSet features) {
         Set<EpisodeProperty> properties = sampler.properties(features);
-        EpisodeDraw draw =
-                new EpisodeDraw(DEFAULT_TOPIC, properties, Clock.system().random(fault.seed(), 0));
+        EpisodeDraw draw = new EpisodeDraw(
+                DEFAULT_TOPIC,
+                properties,
+                () -> initialSettings(features),
+                Clock.system().random(fault.seed(), 0));
         FaultTemplate template = template(fault, features).orElseThrow();
         FaultChain chain = template.chain().apply(draw);
         return properties.contains(EpisodeProperty.EVENT_TRIGGERS) && template.backgroundPercent() == 0
                 ? EventTemplates.maybeAtEvent(chain, draw, properties)
                 : chain;
+    }
+
+    private InitialSettings initialSettings(FeatureSet features) {
+        EpisodeBuilder episode = sampler.apply(features, DEFAULT_TOPIC);
+        return InitialSettings.of(
+                Target.parse(settings.target()),
+                episode.cluster().overriding(settings.properties()),
+                episode.topic().inheriting(settings.properties()));
     }
 
     private FeatureSet drawFeatures(RandomDraws draws) {

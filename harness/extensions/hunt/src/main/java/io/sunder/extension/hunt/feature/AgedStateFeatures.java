@@ -15,10 +15,10 @@ final class AgedStateFeatures {
     static final List<Feature> ALL = List.of(
             Feature.of(CLIENTS, "crashing-transactors", 15, (episode, draws) -> crashes(episode, draws.oneOf(10, 25)))
                     .needing(TXNS),
-            // Only transaction version 2 uses an epoch for each transaction.
             Feature.of(CLIENTS, "last-epochs", 20, AgedStateFeatures::lastEpochs)
                     .needing(TXNS)
-                    .excluding(EXPIRY, OLD_METADATA)
+                    .excluding("Only transaction version 2 uses an epoch for each transaction.", OLD_METADATA)
+                    .excluding("The prepared ids would expire before their use, and start again at epoch 0.", EXPIRY)
                     .onlyOn(kafkaSince("4.0.0")));
 
     private AgedStateFeatures() {}

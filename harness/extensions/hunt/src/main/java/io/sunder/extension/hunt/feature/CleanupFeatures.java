@@ -8,9 +8,8 @@ import static io.sunder.extension.hunt.template.EpisodeProperty.COMPACTION;
 import static io.sunder.extension.hunt.template.EpisodeProperty.DELETED_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.EXPIRY;
 import static io.sunder.extension.hunt.template.EpisodeProperty.FREQUENT_CLEANUP;
-import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_BROKER_TIMEOUT;
-import static io.sunder.extension.hunt.template.EpisodeProperty.UNCLEAN_ELECTIONS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
 
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.fault.random.RandomDraws;
@@ -37,15 +36,17 @@ final class CleanupFeatures {
                             (episode, draws) -> episode.nodeProperty("request.timeout.ms", 500))
                     .providing(SHORT_BROKER_TIMEOUT)
                     .onlyOn(ApacheKafka.class::isInstance),
-            // Kafka refuses to delete records of a compacted topic, and a recreated one would lose the settings of a
-            // fault.
             Feature.of(TOPIC, "compaction", 80, CleanupFeatures::compaction)
                     .needing(FREQUENT_CLEANUP)
-                    .excluding(UNCLEAN_ELECTIONS, DELETED_RECORDS, RECREATED_TOPIC)
+                    .excluding("Kafka refuses to delete records of a topic that is only compacted.", DELETED_RECORDS)
+                    .excluding("Kafka does not compact a tiered topic.", TIERED)
                     .providing(COMPACTION, CLEANED_TOPIC),
             Feature.of(TOPIC, "retention", 60, CleanupFeatures::retention)
                     .needing(FREQUENT_CLEANUP)
-                    .excluding(COMPACTION, RECREATED_TOPIC)
+                    .excluding("`compaction-with-retention` is this pair.", COMPACTION)
+                    .excluding(
+                            "Nothing would remain to read remotely; `remote-retention` and `remote-size-retention` keep more.",
+                            TIERED)
                     .providing(CLEANED_TOPIC),
             Feature.of(
                             TOPIC,

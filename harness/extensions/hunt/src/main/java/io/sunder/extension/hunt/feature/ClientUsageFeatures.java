@@ -2,9 +2,9 @@ package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.AUTO_COMMIT;
-import static io.sunder.extension.hunt.template.EpisodeProperty.CLEANED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.CONSUMER_PROTOCOL;
-import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SIMULATION;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SMALL_SEND_BUFFERS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
@@ -31,12 +31,14 @@ final class ClientUsageFeatures {
 
     static final List<Feature> ALL = List.of(
             Feature.of(CLIENTS, "small-send-buffers", 6, ClientUsageFeatures::smallSendBuffers)
-                    .needing(PLAIN, SIMULATION)
-                    .excluding(TIERED, CLEANED_TOPIC, UNREPLICATED_TOPIC)
+                    .needing(SIMULATION)
+                    .excluding("These episodes send too little to fill a socket.", COORDINATED, SHARES, TIERED)
+                    .excluding("Both define the second topic.", UNREPLICATED_TOPIC)
                     .providing(SMALL_SEND_BUFFERS),
             Feature.of(CLIENTS, "flushes", 20, ClientUsageFeatures::flushes)
-                    .needing(PLAIN)
-                    .excluding(SMALL_SEND_BUFFERS),
+                    .excluding(
+                            "Its linger time needs a delivery timeout within which no batch would expire.",
+                            SMALL_SEND_BUFFERS),
             Feature.of(CLIENTS, "offset-committers", 30, ClientUsageFeatures::offsetCommitters)
                     .needing(TXNS)
                     .onlyOn(ApacheKafka.class::isInstance),

@@ -1,7 +1,8 @@
 package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
-import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 
 import java.util.List;
 
@@ -13,14 +14,14 @@ final class ConsumerFeatures {
                             "reset-to-earliest",
                             33,
                             (episode, draws) -> episode.consumer("auto.offset.reset", "earliest"))
-                    .needing(PLAIN),
+                    .excluding("The members of a group always reset to the earliest offset.", COORDINATED, SHARES),
             // This selects the consumer with a background thread, even if it joins no group.
             Feature.of(
                             CLIENTS,
                             "async-consumer",
                             15,
                             (episode, draws) -> episode.consumer("group.protocol", "consumer"))
-                    .needing(PLAIN));
+                    .excluding("For the members of a group, the protocol selects the consumer.", COORDINATED, SHARES));
 
     private ConsumerFeatures() {}
 }

@@ -50,7 +50,7 @@ public final class EpisodeBuilder {
             "socket.connection.setup.timeout.max.ms",
             "1000");
 
-    private static final List<String> RACKS = List.of("a", "b", "c");
+    static final List<String> RACKS = List.of("a", "b", "c");
     private static final int RECORDS_PER_SECOND_AND_PARTITION = 10;
     private static final int SECOND_TOPIC_PARTITIONS = 4;
 

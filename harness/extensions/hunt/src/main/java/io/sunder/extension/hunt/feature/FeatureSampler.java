@@ -3,6 +3,8 @@ package io.sunder.extension.hunt.feature;
 import io.sunder.extension.hunt.feature.Feature.Scope;
 import io.sunder.extension.hunt.feature.FeatureSet.EnabledFeature;
 import io.sunder.extension.hunt.template.EpisodeProperty;
+import io.sunder.harness.broker.ApacheKafka;
+import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.fault.random.RandomDraws;
 import io.sunder.workloads.time.Clock;
@@ -34,6 +36,10 @@ public final class FeatureSampler {
         ofRuntime = simulated
                 ? EnumSet.of(EpisodeProperty.ANY, EpisodeProperty.SIMULATION)
                 : EnumSet.of(EpisodeProperty.ANY);
+        if (target instanceof ApacheKafka kafka
+                && new KafkaValues(kafka).staticMetadataLevel().isPresent()) {
+            ofRuntime.add(EpisodeProperty.STATIC_QUORUM);
+        }
         if (target.jvm().isEmpty()) {
             ofRuntime.add(EpisodeProperty.OPAQUE_METADATA);
         }

@@ -23,6 +23,7 @@ public final class Features {
                     RecordFeatures.ALL, //
                     CleanupFeatures.ALL, //
                     TieringFeatures.ALL, //
+                    SettingsFeatures.ALL, //
                     MetadataFeatures.ALL, //
                     ProducerFeatures.ALL, //
                     AgedStateFeatures.ALL, //

@@ -11,8 +11,10 @@ import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROUPS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LARGE_GROUP_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.OLD_METADATA;
+import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_BROKER_SESSIONS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SLOW_TXNS;
 import static io.sunder.workloads.client.GroupProtocol.CLASSIC;
 import static io.sunder.workloads.client.GroupProtocol.CONSUMER;
 
@@ -44,7 +46,6 @@ final class GroupFeatures {
 
     static final List<Feature> ALL = List.of(
             Feature.of(CLUSTER, "short-broker-sessions", 85, (episode, draws) -> shortBrokerSessions(episode))
-                    .excluding(OLD_METADATA)
                     .onlyOn(kafkaSince("4.0.0"))
                     .providing(SHORT_BROKER_SESSIONS),
             Feature.of(
@@ -57,9 +58,11 @@ final class GroupFeatures {
             Feature.of(WORKLOAD, "share", 12, GroupFeatures::shareGroup)
                     .onlyOn(kafkaSince("4.2.0"))
                     .needing(SHORT_BROKER_SESSIONS)
+                    .excluding("These metadata versions have no share groups.", OLD_METADATA)
                     .providing(SHARES),
             Feature.of(CLIENTS, "consumer-protocol", 55, GroupFeatures::consumerProtocol)
                     .needing(COORDINATED, SHORT_BROKER_SESSIONS)
+                    .excluding("These metadata versions have only classic groups.", OLD_METADATA)
                     .providing(CONSUMER_PROTOCOL),
             Feature.of(CLIENTS, "classic-assignor", 50, GroupFeatures::classicAssignor)
                     .needing(COORDINATED),
@@ -75,8 +78,15 @@ final class GroupFeatures {
                             30,
                             (episode, draws) -> episode.consumer("group.instance.id", "member"))
                     .needing(COORDINATED)
-                    // The clients of a recreated topic would reuse instance ids that their predecessors still hold.
-                    .excluding(EpisodeProperty.RECREATED_TOPIC),
+                    .excluding(
+                            "The clients of a recreated topic would reuse instance ids that their predecessors still hold.",
+                            RECREATED_TOPIC),
+            Feature.of(
+                            CLIENTS,
+                            "members-read-followers",
+                            20,
+                            (episode, draws) -> episode.consumer("client.rack", draws.elementOf(EpisodeBuilder.RACKS)))
+                    .needing(COORDINATED),
             // A member whose commit is delayed for this long has left the group when the commit arrives.
             Feature.of(
                             CLIENTS,
@@ -84,7 +94,9 @@ final class GroupFeatures {
                             50,
                             (episode, draws) -> episode.consumer("max.poll.interval.ms", 700))
                     .needing(COORDINATED)
-                    .excluding(EpisodeProperty.SLOW_TXNS)
+                    .excluding(
+                            "A slow transaction would use up most of the poll interval, so that few could commit.",
+                            SLOW_TXNS)
                     .providing(EpisodeProperty.SHORT_POLL_INTERVAL),
             Feature.of(CLIENTS, "frequent-rebalances", 50, (episode, draws) -> frequentRebalances(episode))
                     .needing(GROUPS),
@@ -98,7 +110,7 @@ final class GroupFeatures {
                             (episode, draws) -> episode.changeWorkload(
                                     load -> load.with(GroupWorkload.COMMIT_METADATA, MAX_METADATA_BYTES)))
                     .needing(GROUPS)
-                    .excluding(AUTO_COMMIT),
+                    .excluding("An automatic commit has no metadata.", AUTO_COMMIT),
             Feature.of(
                             CLIENTS,
                             "long-group-id",

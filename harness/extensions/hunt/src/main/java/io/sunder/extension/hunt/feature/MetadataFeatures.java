@@ -3,13 +3,13 @@ package io.sunder.extension.hunt.feature;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
 import static io.sunder.extension.hunt.feature.Features.kafkaSince;
-import static io.sunder.extension.hunt.template.EpisodeProperty.FREQUENT_CLEANUP;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LOG_DIRS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.OLD_METADATA;
+import static io.sunder.extension.hunt.template.EpisodeProperty.PARTIAL_BOOTSTRAP;
 import static io.sunder.extension.hunt.template.EpisodeProperty.QUORUM;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_METADATA_LOG;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SIMULATION;
-import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
+import static io.sunder.extension.hunt.template.EpisodeProperty.STATIC_QUORUM;
 
 import io.sunder.harness.broker.QuorumSettings;
 import io.sunder.workloads.workload.Workload;
@@ -23,15 +23,17 @@ final class MetadataFeatures {
     // Both levels imply transaction version 0, classic groups, and no eligible leader replicas.
     static final List<Feature> ALL = List.of(
             formatted("metadata-3.6", 6, LEVEL_3_6)
-                    .excluding(QUORUM, LOG_DIRS, TIERED)
+                    .excluding("Kafka needs the metadata version 3.7 for several log directories.", LOG_DIRS)
+                    .excluding("A static quorum has no bootstrap servers.", PARTIAL_BOOTSTRAP)
+                    .providing(STATIC_QUORUM)
                     .onlyOn(kafkaSince("3.9.0")),
             formatted("metadata-3.9", 4, QuorumSettings.FIRST_DYNAMIC_LEVEL)
-                    .excluding(OLD_METADATA)
+                    .excluding("A cluster has one metadata version.", OLD_METADATA)
                     .onlyOn(kafkaSince("4.0.0")),
-            // Its template skews a clock, which needs a library on processes, and leaves retention undecided.
+            // Its template skews a clock, which needs a library on processes.
             Feature.of(CLUSTER, "short-metadata-log", 5, (episode, draws) -> shortLog(episode))
                     .needing(SIMULATION)
-                    .excluding(QUORUM, FREQUENT_CLEANUP, TIERED)
+                    .excluding("It shortens the log of controller 101 only, which need not be the leader.", QUORUM)
                     .providing(SHORT_METADATA_LOG)
                     .onlyOn(kafkaSince("3.9.0")),
             Feature.of(

@@ -1,10 +1,10 @@
 package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LARGE_BATCHES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LARGE_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
-import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SLOW_TXNS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.TXNS;
 
@@ -20,18 +20,26 @@ import java.util.function.Consumer;
 final class ProducerFeatures {
     static final List<Feature> ALL = List.of(
             feature("many-producers", episode -> episode.changeWorkload(load -> load.with(Workload.PRODUCERS, 6))),
-            feature("mixed-acks", ProducerFeatures::mixedAcks).needing(PLAIN),
+            feature("mixed-acks", ProducerFeatures::mixedAcks),
             // A share group keeps state for whole batches, and splits it if their records have different outcomes.
             Feature.of(CLIENTS, "large-batches", 50, (episode, draws) -> largeBatches(episode))
-                    .needing(SHARES)
+                    .excluding(
+                            "It triples the load, and `flushes` gives these workloads large batches too.",
+                            PLAIN,
+                            COORDINATED)
                     .providing(LARGE_BATCHES),
             feature("single-record-batches", episode -> episode.producer("batch.size", 1))
-                    .excluding(LARGE_BATCHES),
+                    .excluding("They ask for opposite sizes of batches.", LARGE_BATCHES),
             feature("long-request-timeout", episode -> episode.producer("request.timeout.ms", 4_000)),
             feature("short-delivery-timeout", ProducerFeatures::shortDeliveryTimeout)
-                    .excluding(LARGE_BATCHES),
-            // Without retries, a split batch is overtaken (kafka-reorder-after-split).
-            feature("no-retries", ProducerFeatures::noRetries).needing(PLAIN).excluding(LARGE_RECORDS),
+                    .excluding(
+                            "The producer refuses a delivery timeout below the sum of its linger time and request timeout.",
+                            LARGE_BATCHES),
+            feature("no-retries", ProducerFeatures::noRetries)
+                    .excluding("Kafka refuses transactions without retries.", TXNS)
+                    .excluding(
+                            "Without retries, a split batch is overtaken (`kafka-reorder-after-split`).",
+                            LARGE_RECORDS),
             // Most faults outlast this timeout, so the coordinator aborts transactions that are being committed.
             feature("short-transactions", episode -> episode.producer("transaction.timeout.ms", 1_000))
                     .needing(TXNS),

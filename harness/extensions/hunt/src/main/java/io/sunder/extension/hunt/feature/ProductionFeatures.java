@@ -2,9 +2,7 @@ package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
-import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LONG_TIMEOUTS;
-import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_REPLICA_LAG;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SIMULATION;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SPARE_BROKER;
@@ -29,7 +27,7 @@ final class ProductionFeatures {
             // On real nodes, waiting for these timeouts would take most of a hunt's time.
             Feature.of(CLUSTER, "long-timeouts", 8, ProductionFeatures::longTimeouts)
                     .needing(SIMULATION)
-                    .excluding(SHORT_REPLICA_LAG)
+                    .excluding("Both set `replica.lag.time.max.ms`.", SHORT_REPLICA_LAG)
                     .providing(LONG_TIMEOUTS),
             Feature.of(
                             CLUSTER,
@@ -46,10 +44,9 @@ final class ProductionFeatures {
                                     "max.incremental.fetch.session.cache.slots", draws.oneOf(0, 8, 8)))
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "racks", 4, (episode, draws) -> episode.addSecondBrokerToEachRack())
-                    .excluding(COMBINED, SPARE_BROKER)
+                    .excluding("Both define broker 4.", SPARE_BROKER)
                     .onlyOn(KAFKA),
-            Feature.of(CLIENTS, "lagging-consumers", 15, ProductionFeatures::laggingConsumers)
-                    .needing(PLAIN));
+            Feature.of(CLIENTS, "lagging-consumers", 15, ProductionFeatures::laggingConsumers));
 
     private ProductionFeatures() {}
 

@@ -3,6 +3,7 @@ package io.sunder.extension.hunt.feature;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLIENTS;
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
 import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
+import static io.sunder.extension.hunt.template.EpisodeProperty.PARTIAL_BOOTSTRAP;
 import static io.sunder.extension.hunt.template.EpisodeProperty.QUORUM;
 
 import io.sunder.harness.broker.QuorumSettings;
@@ -15,7 +16,9 @@ import java.util.function.Predicate;
 
 /** The controller quorum of an episode's cluster. */
 final class QuorumFeatures {
-    private static final Predicate<Target> KAFKA = Features.kafkaSince("3.9.0");
+    private static final Predicate<Target> KAFKA = Features.kafkaSince("3.3.0");
+    private static final Predicate<Target> DYNAMIC = Features.kafkaSince("3.9.0");
+    private static final String ONE_QUORUM = "A cluster has one quorum.";
     private static final String ELECTION_TIMEOUT = "controller.quorum.election.timeout.ms";
     private static final int ELECTION_TIMEOUT_MS = 200;
 
@@ -29,20 +32,21 @@ final class QuorumFeatures {
                     .providing(QUORUM, COMBINED)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "three-controllers", 14, (episode, draws) -> controllers(episode, 3))
-                    .excluding(QUORUM)
+                    .excluding(ONE_QUORUM, QUORUM)
                     .providing(QUORUM)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "five-controllers", 4, (episode, draws) -> controllers(episode, 5))
-                    .excluding(QUORUM)
+                    .excluding(ONE_QUORUM, QUORUM)
                     .providing(QUORUM)
                     .onlyOn(KAFKA),
             Feature.of(CLUSTER, "first-candidate", 100, (episode, draws) -> firstCandidate(episode))
                     .needing(QUORUM)
-                    .excluding(COMBINED)
-                    .onlyOn(KAFKA.and(Features.kafkaSince("4.0.0").negate())),
+                    .excluding("It sets a property of node 101, which has no process of its own there.", COMBINED)
+                    .onlyOn(DYNAMIC.and(Features.kafkaSince("4.0.0").negate())),
             Feature.of(CLUSTER, "partial-bootstrap", 30, (episode, draws) -> partialBootstrap(episode))
                     .needing(QUORUM)
-                    .excluding(COMBINED),
+                    .providing(PARTIAL_BOOTSTRAP)
+                    .onlyOn(DYNAMIC),
             Feature.of(CLUSTER, "metadata-snapshots", 20, QuorumFeatures::snapshots)
                     .onlyOn(KAFKA),
             Feature.of(CLIENTS, "metadata-writes", 70, QuorumFeatures::metadataWrites)

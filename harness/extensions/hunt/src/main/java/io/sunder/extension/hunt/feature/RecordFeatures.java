@@ -5,7 +5,6 @@ import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
 import static io.sunder.extension.hunt.feature.Feature.Scope.TOPIC;
 import static io.sunder.extension.hunt.feature.Features.kafkaSince;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LARGE_RECORDS;
-import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
 import static io.sunder.extension.hunt.template.EpisodeProperty.RESIZABLE_SEGMENTS;
 
 import io.sunder.harness.broker.Target;
@@ -42,7 +41,6 @@ final class RecordFeatures {
                             "resizable-segments",
                             2,
                             (episode, draws) -> episode.topicConfig("internal.segment.bytes", 1_000_000))
-                    .needing(PLAIN)
                     .providing(RESIZABLE_SEGMENTS)
                     .onlyOn(kafkaSince("4.1.0")),
             Feature.of(

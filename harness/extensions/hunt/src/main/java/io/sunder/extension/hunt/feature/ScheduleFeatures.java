@@ -9,7 +9,7 @@ import java.util.List;
 final class ScheduleFeatures {
     static final List<Feature> ALL =
             List.of(Feature.of(Feature.Scope.CLIENTS, "event-triggers", 35, (episode, draws) -> {})
-                    .excluding(OPAQUE_METADATA)
+                    .excluding("Sunder cannot see the events for which faults would wait.", OPAQUE_METADATA)
                     .providing(EVENT_TRIGGERS));
 
     private ScheduleFeatures() {}

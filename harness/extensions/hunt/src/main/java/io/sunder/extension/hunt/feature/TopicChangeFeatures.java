@@ -2,8 +2,6 @@ package io.sunder.extension.hunt.feature;
 
 import static io.sunder.extension.hunt.feature.Feature.Scope.CLUSTER;
 import static io.sunder.extension.hunt.feature.Feature.Scope.TOPIC;
-import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
-import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.DELETED_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROWING_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
@@ -17,14 +15,11 @@ import java.util.List;
 final class TopicChangeFeatures {
     static final List<Feature> ALL = List.of(
             Feature.of(CLUSTER, "spare-broker", 10, (episode, draws) -> spareBroker(episode))
-                    .excluding(COMBINED)
                     .providing(SPARE_BROKER)
                     .onlyOn(target -> target.existingCluster().isEmpty()),
-            // It has no elections in the background, which would make every delayed AlterPartition request stale.
             Feature.of(TOPIC, "second-topic", 30, (episode, draws) -> episode.addSecondTopic(3)),
             // Any failed broker then leaves a partition without a leader, while the coordinators are still served.
             Feature.of(TOPIC, "unreplicated-topic", 16, (episode, draws) -> episode.addSecondTopic(1))
-                    .needing(COORDINATED)
                     .providing(UNREPLICATED_TOPIC),
             // Group members notice new partitions when they refresh their metadata.
             Feature.of(
@@ -48,9 +43,9 @@ final class TopicChangeFeatures {
                             "recreated-topic",
                             15,
                             (episode, draws) -> episode.topicConfig("file.delete.delay.ms", draws.oneOf(100, 60_000)))
-
-                    // Deleting a tiered topic can block a broker for two minutes, so that the fault is not healed.
-                    .excluding(TIERED)
+                    .excluding(
+                            "The deletion can block a broker for two minutes (`kafka-tiered-deletion`), so that the fault is not healed.",
+                            TIERED)
                     .providing(RECREATED_TOPIC)
                     .onlyOn(target -> target.supportsFault("recreate-topic")));
 

@@ -3,7 +3,6 @@ package io.sunder.extension.hunt.feature;
 import static io.sunder.extension.hunt.feature.Feature.Scope.TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SMALL_ISR;
-import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.UNCLEAN_ELECTIONS;
 
 import io.sunder.extension.hunt.template.EpisodeProperty;
@@ -25,9 +24,9 @@ final class TopicFeatures {
                     .providing(EpisodeProperty.SHORT_REPLICA_LAG),
             Feature.of(TOPIC, "short-segments", 33, (episode, draws) -> episode.topicConfig("segment.ms", 200)),
             Feature.of(TOPIC, "unclean-elections", 12, (episode, draws) -> uncleanElections(episode))
-                    // A share group keeps its state for offsets that the new leader assigns to other records.
-                    // A remote segment keeps the records that such an election has truncated.
-                    .excluding(SHARES, TIERED)
+                    .excluding(
+                            "A share group keeps its state for offsets that the new leader assigns to other records.",
+                            SHARES)
                     .providing(UNCLEAN_ELECTIONS, SMALL_ISR));
 
     private TopicFeatures() {}

@@ -4,6 +4,7 @@ import static io.sunder.extension.hunt.template.EpisodeProperty.CLEANED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.FREQUENT_CLEANUP;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROUPS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHORT_BROKER_TIMEOUT;
 import static io.sunder.extension.hunt.template.FaultTemplate.background;
@@ -28,19 +29,22 @@ import java.util.Optional;
  * The faults of hunts that make brokers clean their logs, and that let a replica or a transaction marker fall behind.
  */
 final class CleanupTemplates {
+    private static final String NO_TRANSACTIONS = "These clients have no transactions.";
+
     static final List<FaultTemplate> ALL = List.of(
-            background("clean-topic", 100, CLEANED_TOPIC, d -> clean(d, d.topic(), Optional.empty())),
+            background("clean-topic", 100, CLEANED_TOPIC, d -> clean(d, d.topic(), Optional.empty()))
+                    .excluding("A recreated topic would lose the settings of the fault.", RECREATED_TOPIC),
             background("clean-offsets", 70, FREQUENT_CLEANUP, d -> clean(d, "__consumer_offsets", Optional.empty()))
-                    .excluding(PLAIN, SHARES),
+                    .excluding("These clients have no group.", PLAIN),
             background(
                             "clean-txn-state",
                             60,
                             FREQUENT_CLEANUP,
                             d -> clean(d, "__transaction_state", Optional.of(Duration.ofMillis(100))))
-                    .excluding(PLAIN, GROUPS, SHARES),
+                    .excluding(NO_TRANSACTIONS, PLAIN, GROUPS, SHARES),
             // The coordinator times out and resends a marker, which then overtakes the first one.
             background("late-markers", 70, SHORT_BROKER_TIMEOUT, d -> lateMarkers())
-                    .excluding(PLAIN, GROUPS, SHARES),
+                    .excluding(NO_TRANSACTIONS, PLAIN, GROUPS, SHARES),
             hunt("replica-away", 35, CLEANED_TOPIC, CleanupTemplates::absentReplica));
 
     private CleanupTemplates() {}

@@ -1,7 +1,7 @@
 package io.sunder.extension.hunt.template;
 
 import static io.sunder.extension.hunt.template.EpisodeProperty.CONSUMER_PROTOCOL;
-import static io.sunder.extension.hunt.template.EpisodeProperty.GROUPS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LARGE_GROUP_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SMALL_SEND_BUFFERS;
@@ -42,9 +42,9 @@ final class ClientTemplates {
     private static final Selector LONE_LEADER = new Selector.ById(1);
 
     static final List<FaultTemplate> ALL = List.of(
-            hunt("rebalance", 12, GROUPS, d -> blocked(d, "JoinGroup", "SyncGroup", "Heartbeat", "OffsetFetch")),
+            hunt("rebalance", 12, COORDINATED, d -> blocked(d, "JoinGroup", "SyncGroup", "Heartbeat", "OffsetFetch")),
             hunt("group-heartbeat", 20, CONSUMER_PROTOCOL, d -> blocked(d, "ConsumerGroupHeartbeat")),
-            hunt("fail-group-coordinator", 15, GROUPS, d -> failure(d, leaderOf(OFFSETS))),
+            hunt("fail-group-coordinator", 15, COORDINATED, d -> failure(d, leaderOf(OFFSETS))),
             // Ten of the group's records exceed this size before they are compressed (KAFKA-20845).
             background(
                     "small-offsets-batches",
@@ -60,7 +60,7 @@ final class ClientTemplates {
                     SMALL_SEND_BUFFERS,
                     d -> LinkFault.fromClients(new Throttle(140), Direction.REQUEST, d.broker)),
             background("share-elections", 45, SHARES, d -> shuffle(d.topic(), d.oneOf(400, 800)))
-                    .excluding(SPARE_BROKER),
+                    .excluding(FaultTemplates.MOVING_REPLICAS, SPARE_BROKER),
             hunt(
                     "share-requests",
                     20,

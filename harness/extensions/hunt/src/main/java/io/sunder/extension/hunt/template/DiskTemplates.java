@@ -2,10 +2,12 @@ package io.sunder.extension.hunt.template;
 
 import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
 import static io.sunder.extension.hunt.template.EpisodeProperty.CHECKPOINTS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.CLEANED_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.DELETED_RECORDS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROWING_TOPIC;
 import static io.sunder.extension.hunt.template.EpisodeProperty.IO_ERRORS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LOG_DIRS;
+import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
 import static io.sunder.extension.hunt.template.FaultTemplate.background;
 import static io.sunder.extension.hunt.template.FaultTemplate.chain;
 import static io.sunder.extension.hunt.template.FaultTemplate.hunt;
@@ -54,11 +56,15 @@ public final class DiskTemplates {
             hunt("move-replicas", 15, LOG_DIRS, d -> move(d.broker, d.oneOf(50, 200))),
             hunt("fail-log-dir", 35, LOG_DIRS, d -> failLogDir(d, false)),
             hunt("replace-log-dir", 15, LOG_DIRS, d -> failLogDir(d, true)),
-            // A broker cannot rebuild what these files said about segments that are only remote.
             hunt("tear-files", 40, CHECKPOINTS, d -> new TearFilesFault(d.broker, d.oneOf(FileType.values())))
-                    .excluding(EpisodeProperty.TIERED, DELETED_RECORDS, EpisodeProperty.CLEANED_TOPIC),
-            hunt("tear-indexes", 15, CHECKPOINTS, d -> new TearFilesFault(d.broker, FileType.INDEXES))
-                    .excluding(EpisodeProperty.TIERED),
+                    .excluding(
+                            "A broker cannot rebuild the producer state and the leader epochs of records that have left its disk.",
+                            TIERED,
+                            DELETED_RECORDS,
+                            CLEANED_TOPIC),
+            hunt("tear-checkpoints", 15, CHECKPOINTS, d -> new TearFilesFault(d.broker, FileType.CHECKPOINTS))
+                    .excluding("Only a checkpoint has the offset up to which records were deleted.", DELETED_RECORDS),
+            hunt("tear-indexes", 15, CHECKPOINTS, d -> new TearFilesFault(d.broker, FileType.INDEXES)),
             hunt("file-error", 45, IO_ERRORS, DiskTemplates::fileError),
             // A shutdown flushes, trims and closes every file, and then marks the logs as clean.
             hunt("close-logs", 25, IO_ERRORS, d -> new StopFault(d.broker)),

@@ -1,7 +1,6 @@
 package io.sunder.extension.hunt.template;
 
 import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
-import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
 import static io.sunder.extension.hunt.template.EventTemplates.hold;
 import static io.sunder.extension.hunt.template.EventTemplates.holdAll;
 import static io.sunder.extension.hunt.template.EventTemplates.id;
@@ -24,7 +23,7 @@ import java.util.List;
 final class ElectionTemplates {
     static final List<FaultTemplate> ALL = List.of(
             FaultTemplate.chain("leader-returns", 12, ANY, ElectionTemplates::leaderReturns),
-            FaultTemplate.chain("leader-returns-at-truncation", 14, PLAIN, ElectionTemplates::returnAtTruncation));
+            FaultTemplate.chain("leader-returns-at-truncation", 14, ANY, ElectionTemplates::returnAtTruncation));
 
     /** A partition without elections in the background, and its replicas by their roles at the start of the episode. */
     private record Replicas(String partition, Selector leader, Selector lagging, Selector caughtUp) {

@@ -5,6 +5,7 @@ import io.sunder.harness.fault.random.FaultDraw;
 import io.sunder.harness.fault.random.RandomDraws;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The inputs of a {@link FaultTemplate}: the targets of a fault, and the properties of its episode. */
@@ -17,11 +18,15 @@ public final class EpisodeDraw extends FaultDraw {
     static final List<Integer> QUIET_PARTITIONS = List.of(0, 3, 4);
 
     private final Set<EpisodeProperty> episode;
+    private final Supplier<InitialSettings> settings;
 
     /** Chooses nodes by their roles for one partition of a user's scenario. */
     public EpisodeDraw(String partition, RandomDraws draws) {
         super(partition, draws);
         episode = Set.of();
+        settings = () -> {
+            throw new IllegalStateException("a hunt with a scenario changes no settings");
+        };
     }
 
     /**
@@ -30,8 +35,10 @@ public final class EpisodeDraw extends FaultDraw {
      *
      * @param topic a topic with a partition for each of the {@link #BROKER_ORDERS}, so that every broker has every role
      * @param episode the properties of the episode
+     * @param settings computes the settings of the episode, which few templates need
      */
-    public EpisodeDraw(String topic, Set<EpisodeProperty> episode, RandomGenerator random) {
+    public EpisodeDraw(
+            String topic, Set<EpisodeProperty> episode, Supplier<InitialSettings> settings, RandomGenerator random) {
         // Only two partitions are used, so that operations on a single partition often coincide.
         super(
                 topic + "-" + new RandomDraws(random).oneOf(0, 3),
@@ -41,6 +48,11 @@ public final class EpisodeDraw extends FaultDraw {
                         : new Selector.ById(101),
                 random);
         this.episode = Set.copyOf(episode);
+        this.settings = settings;
+    }
+
+    InitialSettings settings() {
+        return settings.get();
     }
 
     /** Returns whether the fault is for an episode with this property. */

@@ -12,7 +12,11 @@ public enum EpisodeProperty {
     SIMULATION,
     /** The cluster has several controllers. */
     QUORUM,
-    /** Each broker is also a controller. */
+    /** The voters are part of every node's configuration, and cannot change. */
+    STATIC_QUORUM,
+    /** Each broker has only some of the controllers as its bootstrap servers. */
+    PARTIAL_BOOTSTRAP,
+    /** Each controller is also a broker. */
     COMBINED,
     /** The cluster is formatted with an older metadata version, and has the feature levels of that release. */
     OLD_METADATA,
@@ -67,6 +71,12 @@ public enum EpisodeProperty {
     /** The topic moves its segments to a remote store. */
     TIERED,
 
+    /** Retention deletes the remote segments of the topic within seconds. */
+    REMOTE_RETENTION,
+    /** Faults may change any dynamic setting of the brokers and of the topic. */
+    CHANGING_SETTINGS,
+    /** The brokers keep all data for longer than by default, and look for expired data several times per second. */
+    LONG_RETENTION,
     /** The clients use no coordinator. */
     PLAIN,
 

@@ -1,8 +1,10 @@
 package io.sunder.extension.hunt.template;
 
 import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROUPS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.TXNS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.UNREPLICATED_TOPIC;
 import static io.sunder.extension.hunt.template.FaultTemplates.BROKERS;
@@ -41,13 +43,14 @@ public final class EventTemplates {
     static final String TXN_STATE = "__transaction_state-0";
 
     static final List<FaultTemplate> ALL = List.of(
-            FaultTemplate.chain("late-truncation", 20, PLAIN, EventTemplates::lateTruncation),
+            FaultTemplate.chain("late-truncation", 20, ANY, EventTemplates::lateTruncation),
             FaultTemplate.chain("late-isr-expansion", 16, ANY, EventTemplates::lateIsrExpansion)
-                    .excluding(EpisodeProperty.COMBINED),
+                    .excluding(FaultTemplates.VOTER_DISK, COMBINED),
             FaultTemplate.chain("election-after-shrink", 14, ANY, EventTemplates::electionAfterShrink),
             FaultTemplate.chain("second-failure", 6, ANY, EventTemplates::secondFailure),
             FaultTemplate.chain("failure-at-restart", 3, ANY, EventTemplates::failureAtRestart),
-            FaultTemplate.chain("leaderless-commit", 120, UNREPLICATED_TOPIC, EventTemplates::leaderlessCommit),
+            FaultTemplate.chain("leaderless-commit", 120, UNREPLICATED_TOPIC, EventTemplates::leaderlessCommit)
+                    .excluding("These clients commit no offsets.", PLAIN, SHARES),
             FaultTemplate.chain("group-failover", 25, GROUPS, d -> failover(d, "OffsetCommit", OFFSETS)),
             FaultTemplate.chain(
                     "txn-failover",

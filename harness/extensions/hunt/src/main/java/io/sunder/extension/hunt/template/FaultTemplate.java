@@ -2,8 +2,6 @@ package io.sunder.extension.hunt.template;
 
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.random.FaultChain;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -13,9 +11,9 @@ import java.util.function.Function;
  *
  * @param name a unique name, by which {@code sunder hunt --with} refers to the template
  * @param huntWeight its relative frequency among the short faults of a hunt; 0 if it is not one of them
- * @param backgroundPercent the percentage of a hunt's episodes that have it from start to end, or at their end
- * @param needs the property that an episode must have
- * @param excludes the properties that an episode must not have
+ * @param backgroundPercent the percentage of a hunt's episodes that have it in addition to the short faults
+ * @param needs the property without which it has no effect
+ * @param exclusions the properties that an episode must not have, and why
  * @param chain draws the faults, and depends on nothing but its argument
  */
 public record FaultTemplate(
@@ -24,40 +22,46 @@ public record FaultTemplate(
         double huntWeight,
         int backgroundPercent,
         EpisodeProperty needs,
-        Set<EpisodeProperty> excludes,
+        List<Exclusion> exclusions,
         Function<EpisodeDraw, FaultChain> chain) {
     public FaultTemplate {
-        excludes = Set.copyOf(excludes);
+        exclusions = List.copyOf(exclusions);
     }
 
     /** Returns a template for the short faults of a hunt. */
     public static FaultTemplate hunt(
             String name, double weight, EpisodeProperty needs, Function<EpisodeDraw, Fault> fault) {
-        return new FaultTemplate(name, weight, 0, needs, Set.of(), fault.andThen(FaultChain::of));
+        return new FaultTemplate(name, weight, 0, needs, List.of(), fault.andThen(FaultChain::of));
     }
 
     /** Returns a template for short faults of a hunt that wait for protocol events. */
     static FaultTemplate chain(
             String name, double weight, EpisodeProperty needs, Function<EpisodeDraw, FaultChain> chain) {
-        return new FaultTemplate(name, weight, 0, needs, Set.of(EpisodeProperty.OPAQUE_METADATA), chain);
+        return new FaultTemplate(name, weight, 0, needs, List.of(), chain)
+                .excluding("Sunder cannot see the events for which it waits.", EpisodeProperty.OPAQUE_METADATA);
     }
 
     /** Returns a template for a fault that lasts for a whole episode of a hunt. */
     static FaultTemplate background(
             String name, int percent, EpisodeProperty needs, Function<EpisodeDraw, Fault> fault) {
-        return new FaultTemplate(name, 0, percent, needs, Set.of(), fault.andThen(FaultChain::of));
+        return new FaultTemplate(name, 0, percent, needs, List.of(), fault.andThen(FaultChain::of));
+    }
+
+    /** Returns a template for faults that a share of a hunt's episodes has in addition, at times of their own. */
+    static FaultTemplate additional(
+            String name, int percent, EpisodeProperty needs, Function<EpisodeDraw, FaultChain> chain) {
+        return new FaultTemplate(name, 0, percent, needs, List.of(), chain);
     }
 
     /** Returns a template for faults that end a share of a hunt's episodes, after all other faults are healed. */
     static FaultTemplate last(
             String name, int percent, EpisodeProperty needs, Function<EpisodeDraw, FaultChain> chain) {
-        return new FaultTemplate(name, 0, percent, needs, Set.of(), chain.andThen(FaultChain::afterAllOthers));
+        return additional(name, percent, needs, chain.andThen(FaultChain::afterAllOthers));
     }
 
     /** Returns a copy that hunts do not draw in episodes with any of these properties. */
-    FaultTemplate excluding(EpisodeProperty... properties) {
-        Set<EpisodeProperty> all = new HashSet<>(excludes);
-        all.addAll(List.of(properties));
+    FaultTemplate excluding(String reason, EpisodeProperty... properties) {
+        List<Exclusion> all = Exclusion.append(exclusions, reason, properties);
         return new FaultTemplate(name, huntWeight, backgroundPercent, needs, all, chain);
     }
 
@@ -65,6 +69,6 @@ public record FaultTemplate(
     public boolean appliesTo(Set<EpisodeProperty> episode) {
         return (huntWeight > 0 || backgroundPercent > 0)
                 && episode.contains(needs)
-                && Collections.disjoint(episode, excludes);
+                && exclusions.stream().noneMatch(exclusion -> exclusion.excludes(episode));
     }
 }

@@ -1,9 +1,11 @@
 package io.sunder.extension.hunt.template;
 
 import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
+import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.COORDINATED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.GROUPS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.PLAIN;
+import static io.sunder.extension.hunt.template.EpisodeProperty.SHARES;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SMALL_SEND_BUFFERS;
 import static io.sunder.extension.hunt.template.EpisodeProperty.SPARE_BROKER;
 import static io.sunder.extension.hunt.template.EpisodeProperty.TXNS;
@@ -70,18 +72,30 @@ public final class FaultTemplates {
     static final String OFFSETS = "__consumer_offsets";
     private static final String TXN_STATE = "__transaction_state";
 
+    static final String MOVING_REPLICAS =
+            "Elections would make every delayed AlterPartition request of `moving-replicas` stale.";
+    static final String VOTER_DISK = "It can erase a disk, and a voter must keep its metadata log.";
+    private static final String TOO_DISRUPTIVE =
+            "Groups and transactions would make no progress; they have a milder template.";
+    private static final String MILDER = "It is the milder form of a template that these episodes have.";
+
     /** As a count of frames: all of them. */
     private static final int EVERY = 0;
 
     private static final List<FaultTemplate> GENERAL = List.of(
-            // Background: elections and slow fetches put each partition into a different state. Groups and
-            // transactions get less of both, or they would make no progress.
-            background("fast-elections", 75, PLAIN, d -> elections(d, d.oneOf(100, 200, 400), 0.9))
-                    .excluding(SPARE_BROKER, SMALL_SEND_BUFFERS),
-            background("slow-elections", 45, COORDINATED, d -> elections(d, d.oneOf(200, 400, 800), 0.5))
-                    .excluding(SPARE_BROKER),
-            background("many-lags", 75, PLAIN, d -> d.oneOf(lag(d, 5, 800), lag(d, 15, 400), lag(d, 40, 150))),
-            background("few-lags", 30, COORDINATED, d -> d.oneOf(lag(d, 2, 800), lag(d, 20, 150))),
+            // Background: elections and slow fetches put each partition into a different state.
+            background("fast-elections", 75, ANY, d -> elections(d, d.oneOf(100, 200, 400), 0.9))
+                    .excluding(TOO_DISRUPTIVE, COORDINATED, SHARES)
+                    .excluding(MOVING_REPLICAS, SPARE_BROKER)
+                    .excluding("Elections would move the load away from the narrow link.", SMALL_SEND_BUFFERS),
+            background("slow-elections", 45, ANY, d -> elections(d, d.oneOf(200, 400, 800), 0.5))
+                    .excluding(MILDER, PLAIN)
+                    .excluding("`share-elections` takes its place.", SHARES)
+                    .excluding(MOVING_REPLICAS, SPARE_BROKER),
+            background("many-lags", 75, ANY, d -> d.oneOf(lag(d, 5, 800), lag(d, 15, 400), lag(d, 40, 150)))
+                    .excluding(TOO_DISRUPTIVE, COORDINATED, SHARES),
+            background("few-lags", 30, ANY, d -> d.oneOf(lag(d, 2, 800), lag(d, 20, 150)))
+                    .excluding(MILDER, PLAIN),
             background("flapping-isr", 70, EpisodeProperty.SHORT_REPLICA_LAG, FaultTemplates::flappingIsr),
             background("stale-metadata", 30, ANY, FaultTemplates::staleMetadata),
             background("lost-acks", 15, ANY, d -> responses(frames(CLOSE, "Produce", d.oneOf(3, 15)), CLIENT_LINKS)),
@@ -103,7 +117,7 @@ public final class FaultTemplates {
             hunt("restart", 1, ANY, d -> new RollingFault(d.broker, RollingFault.EACH_WITHIN, Optional.empty())),
             hunt("lose-unflushed", 3, ANY, d -> new DataLossFault(DataLossFault.Scope.UNFLUSHED, d.broker)),
             hunt("wipe", 2, ANY, d -> new DataLossFault(DataLossFault.Scope.EVERYTHING, d.broker))
-                    .excluding(EpisodeProperty.COMBINED),
+                    .excluding(VOTER_DISK, COMBINED),
             hunt("corrupt", 1, ANY, d -> new CorruptFault(d.replica, d.partition, d.oneOf(How.values()), Where.TAIL)),
 
             // Links
@@ -143,7 +157,7 @@ public final class FaultTemplates {
 
             // Coordinators
             hunt("offset-commit", 20, GROUPS, d -> blockedCommits(d, "OffsetCommit")),
-            hunt("group-coordinator", 10, GROUPS, d -> shuffle(OFFSETS, d.oneOf(100, 300))),
+            hunt("group-coordinator", 10, COORDINATED, d -> shuffle(OFFSETS, d.oneOf(100, 300))),
             hunt("txn-coordinator", 15, TXNS, d -> shuffle(d.oneOf(TXN_STATE, TXN_STATE, OFFSETS), d.oneOf(100, 300))),
             hunt("end-txn", 30, TXNS, d -> blockedCommits(d, "EndTxn", "EndTxn", "TxnOffsetCommit")),
             hunt("txn-markers", 10, TXNS, FaultTemplates::blockedMarkers));
@@ -161,6 +175,7 @@ public final class FaultTemplates {
                     TieringTemplates.ALL,
                     OutageTemplates.ALL,
                     MetadataTemplates.ALL,
+                    SettingsTemplates.ALL,
                     QuorumTemplates.ALL)
             .flatMap(List::stream)
             .toList();
@@ -175,7 +190,11 @@ public final class FaultTemplates {
 
     /** The additional templates of a simulation. */
     public static final List<FaultTemplate> SIMULATED = Stream.of(
-                    OF_MACHINES, ThreadTemplates.SIMULATED, DiskTemplates.SIMULATED, MetadataTemplates.SIMULATED)
+                    OF_MACHINES,
+                    ThreadTemplates.SIMULATED,
+                    DiskTemplates.SIMULATED,
+                    MetadataTemplates.SIMULATED,
+                    SettingsTemplates.SIMULATED)
             .flatMap(List::stream)
             .toList();
 

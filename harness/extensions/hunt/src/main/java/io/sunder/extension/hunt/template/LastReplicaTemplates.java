@@ -27,15 +27,16 @@ final class LastReplicaTemplates {
     private static final int HOLD_MS = 2_500;
 
     static final List<FaultTemplate> ALL = List.of(
-            chain("last-replica", 8, ANY, LastReplicaTemplates::ofAnyPartition).excluding(COMBINED),
+            chain("last-replica", 8, ANY, LastReplicaTemplates::ofAnyPartition)
+                    .excluding(FaultTemplates.VOTER_DISK, COMBINED),
             chain("last-coordinator-replica", 8, COORDINATED, d -> ofPartition(d, coordinatorPartition(d)))
-                    .excluding(COMBINED),
+                    .excluding(FaultTemplates.VOTER_DISK, COMBINED),
             chain(
                             "last-remote-metadata-replica",
                             20,
                             TIERED,
                             d -> ofPartition(d, TieringTemplates.METADATA_TOPIC + "-0"))
-                    .excluding(COMBINED));
+                    .excluding(FaultTemplates.VOTER_DISK, COMBINED));
 
     private LastReplicaTemplates() {}
 

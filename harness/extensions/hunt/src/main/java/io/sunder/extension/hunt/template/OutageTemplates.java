@@ -3,9 +3,9 @@ package io.sunder.extension.hunt.template;
 import static io.sunder.extension.hunt.template.EpisodeProperty.ANY;
 import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.LOG_DIRS;
-import static io.sunder.extension.hunt.template.EpisodeProperty.OLD_METADATA;
 import static io.sunder.extension.hunt.template.EpisodeProperty.QUORUM;
 import static io.sunder.extension.hunt.template.EpisodeProperty.RECREATED_TOPIC;
+import static io.sunder.extension.hunt.template.EpisodeProperty.STATIC_QUORUM;
 import static io.sunder.extension.hunt.template.FaultTemplate.last;
 
 import io.sunder.extension.kafka.admin.RecreateTopicFault;
@@ -36,13 +36,12 @@ final class OutageTemplates {
     private static final int DETECTION_MS = 600;
 
     static final List<FaultTemplate> ALL = List.of(
-            // The excluded episodes may end with a fault that needs every broker.
-            last("broker-outage", 7, ANY, OutageTemplates::brokerOutage).excluding(LOG_DIRS, OLD_METADATA),
+            last("broker-outage", 7, ANY, OutageTemplates::brokerOutage),
             last("log-dir-outage", 30, LOG_DIRS, OutageTemplates::logDirOutage),
-            last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage).excluding(COMBINED),
-            last("controller-cut-off", 25, QUORUM, OutageTemplates::controllerCutOff)
-                    .excluding(COMBINED, LOG_DIRS, OLD_METADATA),
-            last("broker-cut-off", 7, ANY, OutageTemplates::brokerCutOff).excluding(LOG_DIRS, OLD_METADATA));
+            last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage)
+                    .excluding(QuorumTemplates.FIXED_VOTERS, STATIC_QUORUM),
+            last("controller-cut-off", 25, QUORUM, OutageTemplates::controllerCutOff),
+            last("broker-cut-off", 7, ANY, OutageTemplates::brokerCutOff));
 
     private OutageTemplates() {}
 

@@ -1,6 +1,8 @@
 package io.sunder.extension.hunt.template;
 
+import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.QUORUM;
+import static io.sunder.extension.hunt.template.EpisodeProperty.STATIC_QUORUM;
 import static io.sunder.extension.hunt.template.FaultTemplate.hunt;
 
 import io.sunder.extension.kafka.admin.RemoveVoterFault;
@@ -32,6 +34,8 @@ final class QuorumTemplates {
     private static final Selector STANDBY = new Selector.ByClusterRole(ClusterRole.STANDBY_CONTROLLER);
     private static final Selector MAJORITY = new Selector.ByClusterRole(ClusterRole.CONTROLLER_MAJORITY);
 
+    static final String FIXED_VOTERS = "The voters of a static quorum cannot change.";
+
     static final List<FaultTemplate> ALL = List.of(
             hunt("kill-voters", 12, QUORUM, d -> new KillFault(d.oneOf(d.controller, d.controller, STANDBY, MAJORITY))),
             hunt(
@@ -42,14 +46,18 @@ final class QuorumTemplates {
             hunt("stop-voter", 5, QUORUM, d -> new StopFault(voter(d))),
             hunt("pause-voter", 10, QUORUM, d -> new PauseFault(voter(d))),
             hunt("isolate-voter", 25, QUORUM, d -> NetworkPartitionFault.isolate(voter(d), blocked(d), false)),
-            hunt("remove-voter", 12, QUORUM, d -> new RemoveVoterFault(d.oneOf(d.controller, STANDBY))),
+            hunt("remove-voter", 12, QUORUM, d -> new RemoveVoterFault(d.oneOf(d.controller, STANDBY)))
+                    .excluding(FIXED_VOTERS, STATIC_QUORUM),
             FaultTemplate.background(
-                    "voter-changes", 35, QUORUM, d -> new ShuffleVotersFault(Duration.ofMillis(d.oneOf(50, 150, 400)))),
+                            "voter-changes",
+                            35,
+                            QUORUM,
+                            d -> new ShuffleVotersFault(Duration.ofMillis(d.oneOf(50, 150, 400))))
+                    .excluding(FIXED_VOTERS, STATIC_QUORUM),
             hunt("one-way-voter", 6, QUORUM, QuorumTemplates::oneWayPartition),
             hunt("raft-messages", 6, QUORUM, QuorumTemplates::blockedRaftMessages)
-                    .excluding(EpisodeProperty.COMBINED),
-            FaultTemplate.last("lagging-voter-returns", 30, QUORUM, QuorumTemplates::laggingVoterReturns)
-                    .excluding(EpisodeProperty.COMBINED));
+                    .excluding("Combined nodes have no links that carry only the Raft protocol.", COMBINED),
+            FaultTemplate.last("lagging-voter-returns", 30, QUORUM, QuorumTemplates::laggingVoterReturns));
 
     private QuorumTemplates() {}
 

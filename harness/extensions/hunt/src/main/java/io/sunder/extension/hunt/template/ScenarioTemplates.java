@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -111,7 +110,7 @@ public final class ScenarioTemplates {
     }
 
     private static FaultTemplate onInstance(String name, double weight, Function<EpisodeDraw, FaultChain> chain) {
-        return new FaultTemplate(name, weight, 0, EpisodeProperty.APPLICATION, Set.of(), chain);
+        return new FaultTemplate(name, weight, 0, EpisodeProperty.APPLICATION, List.of(), chain);
     }
 
     /** Closes connections instead of responding, so that the instance retries requests that have succeeded. */

@@ -1,5 +1,6 @@
 package io.sunder.extension.hunt.template;
 
+import static io.sunder.extension.hunt.template.EpisodeProperty.COMBINED;
 import static io.sunder.extension.hunt.template.EpisodeProperty.TIERED;
 import static io.sunder.extension.hunt.template.FaultTemplate.hunt;
 import static io.sunder.extension.hunt.template.FaultTemplates.BROKERS;
@@ -27,7 +28,7 @@ final class TieringTemplates {
             hunt("remote-latency", 20, TIERED, d -> remoteStore(d, d.oneOf(100, 400, 1_200))),
             // An empty follower must take its leader epochs and its producer state from the remote store.
             hunt("rebuild-follower", 20, TIERED, d -> new DataLossFault(DataLossFault.Scope.EVERYTHING, d.broker))
-                    .excluding(EpisodeProperty.COMBINED),
+                    .excluding(FaultTemplates.VOTER_DISK, COMBINED),
             hunt("remote-metadata-leader", 15, TIERED, TieringTemplates::metadataElections),
             hunt("suspend-uploads", 10, TIERED, d -> ConfigFault.ofTopic(d.topic(), NO_UPLOADS)));
 

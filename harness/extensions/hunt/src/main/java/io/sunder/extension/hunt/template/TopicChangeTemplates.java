@@ -38,8 +38,7 @@ final class TopicChangeTemplates {
                     DELETED_RECORDS,
                     d -> new DeleteRecordsFault(d.topic(), true, d.oneOf(0, 0, 1, 3))),
             hunt("recreate-topic", 80, RECREATED_TOPIC, d -> new RecreateTopicFault(d.topic())),
-            chain("recreate-behind-broker", 40, RECREATED_TOPIC, TopicChangeTemplates::recreateBehindBroker)
-                    .excluding(EpisodeProperty.COMBINED),
+            chain("recreate-behind-broker", 40, RECREATED_TOPIC, TopicChangeTemplates::recreateBehindBroker),
             background(
                     "moving-replicas",
                     100,
