@@ -217,6 +217,11 @@ public enum AnomalyKind implements AnomalySelector {
             Subject.NODE,
             "misplaced-replica",
             "after the last heal, a replica stayed in another log directory than the controller has recorded"),
+    STALLED_MOVE(
+            AVAILABILITY,
+            Subject.NODE,
+            "stalled-move",
+            "after the last heal, a move between log directories neither completed nor advanced"),
     OFFLINE_LOG_DIR(
             AVAILABILITY,
             Subject.NODE,

@@ -49,7 +49,9 @@ class BrokerStateTest {
     void aDifferenceIsAViolationOnlyIfItOutlastsEveryRetry() {
         assertEquals("metadata-divergence broker-2", judge(RECOVERED + difference(Aspect.METADATA, 40_000)));
         assertEquals("misplaced-replica broker-2", judge(RECOVERED + difference(Aspect.LOG_DIRS, 40_000)));
+        assertEquals("stalled-move broker-2", judge(RECOVERED + difference(Aspect.MOVE, 40_000)));
         assertEquals("not-recovered", judge(RECOVERED + difference(Aspect.METADATA, 39_000)));
+        assertEquals("not-recovered", judge(RECOVERED + difference(Aspect.MOVE, 200)));
     }
 
     @Test

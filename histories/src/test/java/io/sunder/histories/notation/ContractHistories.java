@@ -125,6 +125,7 @@ public final class ContractHistories {
                 """;
         rows.put("`metadata-divergence`", read + difference.replace("ASPECT", "metadata"));
         rows.put("`misplaced-replica`", read + difference.replace("ASPECT", "log-dirs"));
+        rows.put("`stalled-move`", read + difference.replace("ASPECT", "move"));
         rows.put("`offline-log-dir`", read + "node: 3 log-dir-offline\n");
     }
 

@@ -30,7 +30,7 @@ enum AnomalyFamily {
     /** All nodes follow one committed metadata log. A node that notices a conflict with its own log exits. */
     METADATA("lost-metadata stalled-metadata metadata-divergence misplaced-replica node-exit"),
     /** Everything advances after the last heal. */
-    PROGRESS("no-progress hanging-transaction forgotten-producer-id");
+    PROGRESS("no-progress stalled-move hanging-transaction forgotten-producer-id");
 
     private final String anomalies;
 

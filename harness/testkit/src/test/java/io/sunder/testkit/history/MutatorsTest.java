@@ -27,6 +27,7 @@ class MutatorsTest {
             Map.entry("stalled-metadata", "generated histories have no metadata; see QuorumHealthTest"),
             Map.entry("metadata-divergence", "generated histories have no metadata; see BrokerStateTest"),
             Map.entry("misplaced-replica", "generated histories have no log directories; see BrokerStateTest"),
+            Map.entry("stalled-move", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("offline-log-dir", "generated histories have no log directories; see BrokerStateTest"),
             Map.entry("incomplete-flush", "generated histories have no flushes; see FlushesTest"),
             Map.entry("revoked-read", "generated histories have no reads within a rebalance; see RevokedReadsTest"),

@@ -5,7 +5,6 @@ import io.sunder.histories.check.timeline.ClusterTimeline;
 import io.sunder.histories.check.timeline.Faults.RecordedFault;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.history.event.MetadataDifference;
-import io.sunder.histories.history.event.MetadataDifference.Aspect;
 import io.sunder.histories.history.event.QuorumEvent.MetadataComparison;
 import io.sunder.histories.history.event.QuorumEvent.MetadataRecovery;
 import io.sunder.histories.verdict.AnomalyKind;
@@ -18,8 +17,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Detects {@code metadata-divergence} and {@code misplaced-replica}: in a healed cluster, a broker's state does not
- * converge on the committed metadata log. A broker may lag, so a difference must outlast every retry.
+ * Detects {@code metadata-divergence}, {@code misplaced-replica} and {@code stalled-move}: in a healed cluster, a
+ * broker's state does not converge on the committed metadata log. A broker may lag, so a difference must outlast every
+ * retry.
  */
 record MetadataAgreement(ClusterTimeline cluster) {
     /** Reports the oldest difference of each broker and aspect as a finding, or as a reason for an unknown verdict. */
@@ -45,7 +45,11 @@ record MetadataAgreement(ClusterTimeline cluster) {
     }
 
     private static AnomalyKind kind(MetadataDifference difference) {
-        return difference.aspect() == Aspect.METADATA ? AnomalyKind.METADATA_DIVERGENCE : AnomalyKind.MISPLACED_REPLICA;
+        return switch (difference.aspect()) {
+            case METADATA -> AnomalyKind.METADATA_DIVERGENCE;
+            case LOG_DIRS, UNASSIGNED_DIR -> AnomalyKind.MISPLACED_REPLICA;
+            case MOVE -> AnomalyKind.STALLED_MOVE;
+        };
     }
 
     /** A broker keeps the records that the controllers have lost. */

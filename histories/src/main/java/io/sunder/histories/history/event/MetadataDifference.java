@@ -38,7 +38,9 @@ public record MetadataDifference(
         /** The log directories in which it has its replicas. */
         LOG_DIRS,
         /** The log directory of one replica, for which the metadata log has none. */
-        UNASSIGNED_DIR
+        UNASSIGNED_DIR,
+        /** The size of the copy of a replica that it is moving to another log directory. The log has no such state. */
+        MOVE
     }
 
     /** Returns a copy with another idle time. */
@@ -48,6 +50,9 @@ public record MetadataDifference(
 
     /** Returns a sentence with both states. */
     public String describe() {
+        if (aspect == Aspect.MOVE) {
+            return "broker-" + broker + "'s move of " + subject + " " + reported;
+        }
         return "broker-" + broker + " reported " + (aspect == Aspect.LOG_DIRS ? "its replicas" : subject) + " "
                 + reported + ", but the metadata log has " + (aspect == Aspect.LOG_DIRS ? "them " : "it ") + committed;
     }

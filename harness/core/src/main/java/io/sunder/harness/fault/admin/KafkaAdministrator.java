@@ -307,16 +307,20 @@ public final class KafkaAdministrator implements Administrator {
         List<LogDirState> states = new ArrayList<>();
         new TreeMap<>(directories)
                 .forEach((path, directory) -> states.add(new LogDirState(
-                        path, directory.error() == null, replicasIn(directory, false), replicasIn(directory, true))));
+                        path,
+                        directory.error() == null,
+                        List.copyOf(sizes(directory, false).keySet()),
+                        sizes(directory, true))));
         return states;
     }
 
-    private static List<String> replicasIn(LogDirDescription directory, boolean future) {
-        return directory.replicaInfos().entrySet().stream()
+    private static Map<String, Long> sizes(LogDirDescription directory, boolean future) {
+        Map<String, Long> sizes = new TreeMap<>();
+        directory.replicaInfos().entrySet().stream()
                 .filter(replica -> replica.getValue().isFuture() == future)
-                .map(replica -> replica.getKey().toString())
-                .sorted()
-                .toList();
+                .forEach(replica -> sizes.put(
+                        replica.getKey().toString(), replica.getValue().size()));
+        return sizes;
     }
 
     @Override

@@ -99,7 +99,7 @@ public record CommittedTopics(Map<String, CommittedPartition> partitions, Map<Uu
 
     /**
      * Compares the log directories of a broker's replicas. Brokers report paths and the log has ids, so this compares
-     * which replicas share a directory. It omits a replica that is being moved: the log has its destination early.
+     * which replicas share a directory. A replica that is being moved is a difference until its move has completed.
      * A broker with several directories must also have reported the directory of each replica (KIP-858).
      */
     public List<MetadataDifference> compareLogDirs(int broker, List<LogDirState> directories) {
@@ -108,10 +108,10 @@ public record CommittedTopics(Map<String, CommittedPartition> partitions, Map<Uu
         Map<String, Set<String>> byId = new TreeMap<>();
         for (LogDirState directory : directories) {
             for (String name : directory.replicas()) {
-                boolean moving = directories.stream()
-                        .anyMatch(other -> other.futureReplicas().contains(name));
+                Optional<MetadataDifference> move = moveOf(broker, name, directories);
+                move.ifPresent(differences::add);
                 Optional.ofNullable(partitions.get(name))
-                        .filter(partition -> !moving)
+                        .filter(partition -> move.isEmpty())
                         .flatMap(partition -> partition.directory(broker))
                         .ifPresent(id -> {
                             if (id.equals(UNASSIGNED) && directories.size() > 1) {
@@ -142,6 +142,15 @@ public record CommittedTopics(Map<String, CommittedPartition> partitions, Map<Uu
                     misplaced(byPath.values(), byId.values())));
         }
         return differences;
+    }
+
+    private static Optional<MetadataDifference> moveOf(int broker, String replica, List<LogDirState> directories) {
+        return directories.stream()
+                .filter(directory -> directory.futureReplicas().containsKey(replica))
+                .map(to ->
+                        "to " + to.name() + " stayed at " + to.futureReplicas().get(replica) + " bytes")
+                .map(state -> new MetadataDifference(broker, Aspect.MOVE, replica, "", state, 0))
+                .findFirst();
     }
 
     /** Pairs paths with ids, first those that have the most replicas in common, and returns the other replicas. */

@@ -152,18 +152,20 @@ public final class ObserverConnection implements Closeable {
                         .map(directory -> new LogDirState(
                                 directory.logDir(),
                                 directory.errorCode() != Errors.KAFKA_STORAGE_ERROR.code(),
-                                replicas(directory, false),
-                                replicas(directory, true)))
+                                List.copyOf(sizes(directory, false).keySet()),
+                                sizes(directory, true)))
                         .toList());
     }
 
-    private static List<String> replicas(DescribeLogDirsResult directory, boolean future) {
-        return directory.topics().stream()
-                .flatMap(topic -> topic.partitions().stream()
+    private static Map<String, Long> sizes(DescribeLogDirsResult directory, boolean future) {
+        Map<String, Long> sizes = new TreeMap<>();
+        directory
+                .topics()
+                .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.isFutureKey() == future)
-                        .map(partition -> topic.name() + "-" + partition.partitionIndex()))
-                .sorted()
-                .toList();
+                        .forEach(partition ->
+                                sizes.put(topic.name() + "-" + partition.partitionIndex(), partition.partitionSize())));
+        return sizes;
     }
 
     /** Returns the controller id in the broker's metadata. Apache Kafka returns an arbitrary broker here. */

@@ -62,20 +62,37 @@ class BrokerComparisonTest {
 
     @Test
     void replicasShareADirectoryOnlyIfTheLogSaysSoOrOneIsBeingMoved() {
-        LogDirState both = new LogDirState("/a", true, List.of("orders-0", "orders-1"), List.of());
-        LogDirState future = new LogDirState("/b", true, List.of(), List.of("orders-1"));
+        LogDirState both = new LogDirState("/a", true, List.of("orders-0", "orders-1"), Map.of());
+        LogDirState future = new LogDirState("/b", true, List.of(), Map.of("orders-1", 70L));
 
         assertThat(TOPICS.compareLogDirs(1, List.of(both))).isEmpty();
-        assertThat(TOPICS.compareLogDirs(2, List.of(both, future))).isEmpty();
+        assertThat(TOPICS.compareLogDirs(2, List.of(both, future)))
+                .extracting(MetadataDifference::aspect)
+                .containsExactly(Aspect.MOVE);
         assertThat(TOPICS.compareLogDirs(2, List.of(both))).hasSize(1);
+        assertThat(TOPICS.compareLogDirs(2, List.of(future)))
+                .as("a move from an offline directory")
+                .isEmpty();
+    }
+
+    @Test
+    void aMoveIsIdleOnlyWhileItsCopyDoesNotGrow() throws InterruptedException {
+        LogDirState source = new LogDirState("/a", true, List.of("orders-1"), Map.of());
+        MetadataComparison result = await(second -> Optional.of(TOPICS.compareLogDirs(
+                1, List.of(source, new LogDirState("/b", true, List.of(), Map.of("orders-1", Math.min(second, 8L)))))));
+
+        assertThat(result.differences())
+                .singleElement()
+                .extracting(MetadataDifference::idleMs)
+                .isEqualTo(37_000L);
     }
 
     @Test
     void theMisplacedReplicaIsTheOneThatDisagreesWithTheOthers() {
         CommittedTopics topics = CommittedTopics.of(
                 Map.of("t-0", on(DISK_B), "t-1", on(DISK_B), "t-2", on(DISK_B), "t-3", on(DISK_A)), Map.of());
-        LogDirState first = new LogDirState("/a", true, List.of("t-0", "t-3"), List.of());
-        LogDirState second = new LogDirState("/b", true, List.of("t-1", "t-2"), List.of());
+        LogDirState first = new LogDirState("/a", true, List.of("t-0", "t-3"), Map.of());
+        LogDirState second = new LogDirState("/b", true, List.of("t-1", "t-2"), Map.of());
 
         assertThat(topics.compareLogDirs(2, List.of(first, second)))
                 .extracting(MetadataDifference::misplaced)
@@ -85,8 +102,8 @@ class BrokerComparisonTest {
     @Test
     void onlyABrokerWithSeveralDirectoriesMustReportTheOneOfAReplica() {
         CommittedTopics topics = CommittedTopics.of(Map.of("orders-0", on(new Uuid(0, 1))), Map.of());
-        LogDirState used = new LogDirState("/a", true, List.of("orders-0"), List.of());
-        LogDirState empty = new LogDirState("/b", true, List.of(), List.of());
+        LogDirState used = new LogDirState("/a", true, List.of("orders-0"), Map.of());
+        LogDirState empty = new LogDirState("/b", true, List.of(), Map.of());
 
         assertThat(topics.compareLogDirs(2, List.of(used))).isEmpty();
         assertThat(topics.compareLogDirs(2, List.of(used, empty)))

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 leads orders-0, and has it in the log directory {@code b}. */
 class LogDirFaultsTest {
-    private static final LogDirState EMPTY_A = new LogDirState("/data/a", true, List.of(), List.of());
+    private static final LogDirState EMPTY_A = new LogDirState("/data/a", true, List.of(), Map.of());
 
     private final FaultFixture fixture = new FaultFixture();
     private final LinkMesh mesh = LinkMesh.embedded();
@@ -36,7 +36,7 @@ class LogDirFaultsTest {
         fixture.cluster.data = Optional.of(data);
         fixture.cluster.properties = Map.of("log.dirs", "a,b");
         fixture.administrator.logDirs =
-                List.of(EMPTY_A, new LogDirState("/data/b", true, List.of("orders-0"), List.of()));
+                List.of(EMPTY_A, new LogDirState("/data/b", true, List.of("orders-0"), Map.of()));
     }
 
     @AfterEach
@@ -58,7 +58,7 @@ class LogDirFaultsTest {
     void theDirectoryOfThePartitionFailsAndIsBackAfterARestart() {
         Injection injection = start("fail-log-dir: leader(orders-0)");
         assertThat(data.resolve("b")).isRegularFile();
-        fixture.administrator.logDirs = List.of(EMPTY_A, new LogDirState("/data/b", false, List.of(), List.of()));
+        fixture.administrator.logDirs = List.of(EMPTY_A, new LogDirState("/data/b", false, List.of(), Map.of()));
         assertThat(injection.witness().orElseThrow()).contains("b of broker-1", "reported it as offline");
 
         injection.heal();

@@ -89,3 +89,12 @@ mutants:
     in: org.apache.kafka.clients.consumer.internals.FetchCollector.handleInitializeErrors
     at: SubscriptionState.hasDefaultOffsetResetPolicy
     returns: false
+
+  - name: future-log-not-promoted
+    area: log
+    about: A future log that has caught up does not replace the current log.
+    breaks: [progress]
+    in: kafka.cluster.Partition.maybeReplaceCurrentWithFutureReplica
+    at: Partition.runCallbackIfFutureReplicaCaughtUp
+    returns: false
+    skip: true

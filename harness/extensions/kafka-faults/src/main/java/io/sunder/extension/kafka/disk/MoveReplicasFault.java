@@ -176,7 +176,7 @@ public record MoveReplicasFault(Selector nodes, Optional<String> partition, Dura
                         .filter(path -> !path.equals(current.get(name)))
                         .toList();
                 if (online.stream()
-                        .anyMatch(directory -> directory.futureReplicas().contains(name))) {
+                        .anyMatch(directory -> directory.futureReplicas().containsKey(name))) {
                     if (random.nextDouble() < CANCEL_PROBABILITY) {
                         round.put(name, current.get(name));
                     }
