@@ -46,6 +46,16 @@ class ProgressTest {
                     + lines.stream().filter(line -> line.contains("\"index\"")).count() + "," + event.replace('\'', '"')
                     + "}");
         }
+        return check(lines);
+    }
+
+    private String checkSimulated(String text) throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>(HistoryText.lines(text));
+        lines.set(0, lines.get(0).replaceFirst("}$", ",\"tested\":{\"runtime\":\"simulation\"}}"));
+        return check(lines);
+    }
+
+    private String check(List<String> lines) throws IOException, InterruptedException {
         Path file = Files.write(Files.createTempFile(directory, "history", ".jsonl"), lines);
         Verdict verdict = HistoryCheck.check(file);
         assertEquals(
@@ -129,6 +139,17 @@ class ProgressTest {
     }
 
     @Test
+    void inASimulationSendsThatTimeOutAtALiveLeaderNeedNoOtherPartition() throws Exception {
+        String timeout = "10#: send a 10# by 7\n@#5s\n10#: info TimeoutException\n";
+        String stall = rounds(20, "3: end a=0\n" + timeout);
+        String unread = "too-few-acknowledged no-successful-poll no-final-read";
+
+        assertEquals("no-progress " + unread, checkSimulated("header\n" + stall));
+        assertEquals(unread + " stalled", check("header\n" + stall));
+        assertEquals(unread + " stalled", checkSimulated("header\n" + rounds(20, timeout)));
+    }
+
+    @Test
     void theSettingsMayExplainWhyAPartitionHasRejectedEverySend() throws Exception {
         assertEquals(
                 "stalled", check(START + FAULT + rounds(20, SEND_A + "2: send c #\n2: fail TooLarge\n3: end c=0\n")));
@@ -150,6 +171,25 @@ class ProgressTest {
         String healed = "nemesis: kill f1 end 1\n2: send b 99 @ 1\n8: read b 1=99\n";
         assertEquals("no-progress", check(stall + "nemesis: progress progress note producer\n" + healed));
         assertEquals("", check(stall + healed));
+    }
+
+    @Test
+    void aClientMayKnowOnlyTheBrokerThatAnOutageKeepsDown() throws Exception {
+        String history = START + """
+                observer: b 1 epoch=0 isr=%s
+                observer: b 2 epoch=1 isr=1,2,3
+                nemesis: kill f1 begin 1
+                nemesis: kill f1 witness gone
+                recovery: {"limit-ms":1,"retry-timeout-ms":1,"controller":"serving","nodes":[],"partitions":[],"outage":[1]}
+                """ + rounds(20, SEND_A + "2: send b #\n2: fail\n") + """
+                nemesis: progress progress note producer
+                nemesis: kill f1 end 1
+                2: send b 99 @ 1
+                8: read b 1=99
+                """;
+
+        assertEquals("stalled", check(history.replace("%s", "1")));
+        assertEquals("no-progress", check(history.replace("%s", "1,2")));
     }
 
     @Test

@@ -21,6 +21,9 @@ public final class StallLimit {
     /** The brokers' default session timeout for members of share groups, and of groups with the consumer protocol. */
     private static final long DEFAULT_SESSION_TIMEOUT_MS = 45_000;
 
+    /** The timeout of a leader's requests to the share coordinator. No setting changes it. */
+    private static final long SHARE_STATE_TIMEOUT_MS = 30_000;
+
     private static final List<String> RETRY_DELAYS = List.of(
             CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG,
             CommonClientConfigs.METADATA_MAX_AGE_CONFIG,
@@ -54,7 +57,10 @@ public final class StallLimit {
                                         DEFAULT_SESSION_TIMEOUT_MS))
                         .max()
                         .orElseThrow();
-            case SHARE -> millis(brokerProperties, "group.share.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS);
+            case SHARE ->
+                Math.max(
+                        SHARE_STATE_TIMEOUT_MS,
+                        millis(brokerProperties, "group.share.session.timeout.ms", DEFAULT_SESSION_TIMEOUT_MS));
         };
         return Duration.ofMillis(Math.max(timeoutMs, sessionMs))
                 .plusMillis(Math.max(retryMs(producer), retryMs(consumer)))

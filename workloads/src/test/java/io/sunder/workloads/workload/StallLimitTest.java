@@ -30,6 +30,15 @@ class StallLimitTest {
     }
 
     @Test
+    void aShortSessionDoesNotShortenTheWaitOfALeaderForTheShareCoordinator() {
+        Map<String, String> broker = Map.of("group.share.session.timeout.ms", "2000");
+
+        assertEquals(
+                72,
+                StallLimit.of(WorkloadSettings.of(new ShareWorkload()), broker).toSeconds());
+    }
+
+    @Test
     void longBackoffsRaiseTheLimit() {
         assertEquals(111, seconds(LOG.with(Workload.CONSUMER, Map.of("reconnect.backoff.ms", "30000"))));
         assertEquals(650, seconds(LOG.with(Workload.PRODUCER, Map.of("metadata.max.age.ms", "300000"))));

@@ -140,6 +140,9 @@ public final class HistoryIndex implements HistoryVisitor {
 
     /** A simulation has no machine that could be overloaded, so it does not explain a fenced leader. */
     private StalledService withClusterEvidence(StalledService stall) {
+        if (stall.duringOutage() && cluster.mayHaveListedOnlyDownBrokers(partitionIds.name(stall.partition()))) {
+            return stall.unattributed();
+        }
         if (!cluster.wasLeaderFenced(stall.firstEvent(), stall.lastEvent())) {
             return stall;
         }

@@ -142,7 +142,11 @@ final class PartitionActivity {
 
     /** Returns the stall of the partition or else those of its producers, given all partitions' acknowledgements. */
     List<StalledService> stalls(Service allPartitions) {
-        Optional<StalledService> all = stall(sends, () -> name + " acknowledged no send", allPartitions, allPartitions);
+        Supplier<String> none = () -> name + " acknowledged no send";
+        // In a simulation, the machine causes no timeout. It then suffices that the leader answers other requests.
+        Optional<StalledService> all = period.isSimulated() && !sends.wereRejected()
+                ? sends.stall(id, none, allPartitions, endOffsets)
+                : stall(sends, none, allPartitions, allPartitions);
         List<StalledService> stalls = new ArrayList<>();
         byProducer.forEach((producer, attempts) -> stall(
                         attempts, () -> failing(clients.producerInstance(producer)), acknowledgements, allPartitions)

@@ -3,6 +3,7 @@ package io.sunder.histories.check.progress;
 import io.sunder.histories.check.position.PositionSteps;
 import io.sunder.histories.history.EventType;
 import io.sunder.histories.history.HistoryHeader;
+import io.sunder.histories.history.Provenance;
 import io.sunder.histories.history.event.FaultEvent;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent;
@@ -70,6 +71,7 @@ public final class ProgressTracker implements HistoryVisitor {
     @Override
     public void header(HistoryHeader header) {
         period.setLimit(header.expectations().progress());
+        period.setSimulated(header.provenance().filter(Provenance::simulated).isPresent());
         reads.setContract(header.judgedBy());
     }
 

@@ -9,6 +9,8 @@ final class QuietPeriod {
     private long startNanos;
     private long limitNanos = ProgressLimits.NONE.stallNanos();
 
+    private boolean simulated;
+
     void restart(Event event) {
         startEvent = event.index();
         startNanos = event.time();
@@ -16,6 +18,15 @@ final class QuietPeriod {
 
     void setLimit(ProgressLimits limits) {
         limitNanos = limits.stallNanos();
+    }
+
+    void setSimulated(boolean simulated) {
+        this.simulated = simulated;
+    }
+
+    /** Returns whether the times are virtual, so that a slow machine cannot have caused a timeout. */
+    boolean isSimulated() {
+        return simulated;
     }
 
     boolean contains(long event) {

@@ -196,6 +196,18 @@ public final class ClusterTimeline {
                         election.afterOffline() || !election.after().isr().contains(election.from()));
     }
 
+    /**
+     * Returns whether, before an outage, only brokers that then stayed down were in the ISR of a partition. The others
+     * may have been fenced, and a client that got its metadata at that time knows none of them (KIP-899).
+     */
+    public boolean mayHaveListedOnlyDownBrokers(String partition) {
+        return recoveries.stream()
+                .flatMap(recovery -> recovery.report.outage().stream())
+                .anyMatch(down -> partition(partition).phases().stream()
+                        .map(phase -> phase.state().isr())
+                        .anyMatch(isr -> !isr.isEmpty() && down.containsAll(isr)));
+    }
+
     /** Returns the names of all observed partitions. */
     public Set<String> partitions() {
         return Collections.unmodifiableSet(observed.keySet());
