@@ -198,7 +198,7 @@ public final class ScheduleReader {
         if (spec.untilRecovered() && !isOutage(spec.withInstancesOfEvent())) {
             throw entries.required("until")
                     .error("applies only to faults that terminate nodes, to those that cut, stall or blackhole links,"
-                            + " to fail-log-dir and to remove-voter");
+                            + " to fail-log-dir, to reassign and to remove-voter");
         }
         if (spec.untilRecovered() && spec.atStart()) {
             throw entries.required("until")

@@ -37,7 +37,7 @@ class OutagesIT {
         return simulate("""
                 name: cut
                 topics: [{name: orders, partitions: 3, config: {min.insync.replicas: 2}}]
-                workload: {name: group, rate: 30, metadata-rate: 10}
+                workload: {name: group, rate: 30}
                 after-last-heal: 1s
                 min-acknowledged: 30
                 """
@@ -67,6 +67,33 @@ class OutagesIT {
         assertThat(verdict.violations())
                 .as(verdict::toPrettyJson)
                 .anyMatch(found -> found.kind() == AnomalyKind.NO_PROGRESS);
+    }
+
+    @Test
+    void theOtherVotersMustElectALeaderAlthoughNoClientNeedsOne() {
+        Verdict verdict = simulateCut(
+                "controllers: 3\nrecovery-limit: 5s\nproperties: {controller.quorum.fetch.timeout.ms: 600000}",
+                "isolate: {node: controller, links: quorum}");
+
+        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aReassignmentCompletesBeforeItsHeal() {
+        Verdict verdict = simulate("""
+                name: move
+                brokers: 4
+                topics: [{name: orders, replicas: [[1, 2, 3]], config: {min.insync.replicas: 2}}]
+                workload: {name: log, rate: 30}
+                after-last-heal: 100ms
+                min-acknowledged: 30
+                faults:
+                  - {at: 1s, kill: 4, restart-after: 2s}
+                  - {id: move, at: 2s, reassign: {partition: orders-0, to: [1, 2, 4]}, for: 100ms, until: recovered}
+                """);
+
+        assertThat(verdict.outcome()).as(verdict::toPrettyJson).isEqualTo(Outcome.VALID);
+        assertThat(verdict.toPrettyJson()).contains("orders-0 moved from [1, 2, 3] to [1, 2, 4]");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.sunder.extension.kafka.part;
 
+import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
 import io.sunder.harness.broker.Node;
 import io.sunder.harness.broker.metadata.MetadataKeys;
@@ -88,8 +89,14 @@ public final class MetadataWorkload implements AutoCloseable {
     private int lastLeader = -1;
     private long lastWriteNanos;
 
-    /** Runs the workload if the scenario has a {@code metadata-rate}. */
+    /**
+     * Runs the workload if the scenario has a {@code metadata-rate}, and from the outage of a controller on. Only a
+     * write shows that the other voters have elected a leader, and that the brokers follow it.
+     */
     public static final class Part implements RunPart {
+        private static final int RATE_IN_OUTAGE = 10;
+
+        private Optional<ActiveRun> active = Optional.empty();
         private Optional<MetadataWorkload> running = Optional.empty();
 
         @Override
@@ -104,15 +111,25 @@ public final class MetadataWorkload implements AutoCloseable {
 
         @Override
         public void workloadStarted(ActiveRun run) {
-            if (run.context().scenario().workload().get(Workload.METADATA_RATE) > 0) {
-                running = Optional.of(
-                        new MetadataWorkload(run.context(), run.bed().cluster(), run.controllers(), run.journal()));
-                running.get().start();
+            active = Optional.of(run);
+            int rate = run.context().scenario().workload().get(Workload.METADATA_RATE);
+            if (rate > 0) {
+                start(run, rate);
             }
+        }
+
+        private void start(ActiveRun run, int rate) {
+            running = Optional.of(
+                    new MetadataWorkload(run.context(), run.bed().cluster(), run.controllers(), run.journal(), rate));
+            running.get().start();
         }
 
         @Override
         public void duringOutage(Set<Integer> down) throws InterruptedException {
+            if (running.isEmpty() && down.stream().anyMatch(node -> Node.Role.of(node) == Node.Role.CONTROLLER)) {
+                active.filter(run -> run.bed().cluster().target() instanceof ApacheKafka)
+                        .ifPresent(run -> start(run, RATE_IN_OUTAGE));
+            }
             if (running.isPresent()) {
                 running.get().awaitReplication(down);
             }
@@ -134,12 +151,13 @@ public final class MetadataWorkload implements AutoCloseable {
         }
     }
 
-    MetadataWorkload(RunContext run, BrokerCluster cluster, ControllerObserver controllers, RunJournal journal) {
+    MetadataWorkload(
+            RunContext run, BrokerCluster cluster, ControllerObserver controllers, RunJournal journal, int rate) {
         this.run = run;
         this.cluster = cluster;
         this.controllers = controllers;
         this.journal = journal;
-        this.rate = run.scenario().workload().get(Workload.METADATA_RATE);
+        this.rate = rate;
         this.keys = new MetadataKeys("sunder-" + Long.toHexString(journal.originNanos()) + "-");
         this.random = run.clock()
                 .random(run.scenario().seed(), Workload.METADATA_RATE.key().hashCode());
