@@ -223,6 +223,17 @@ class ReferenceCampaignTest {
     }
 
     @Test
+    void aLikelyLongerOutageDoesNotPassWhenTheBudgetEnds() throws Exception {
+        budget = RUN_TIME.multipliedBy(10);
+        expect(runWithOutages(run -> 40_000, 0), Result.UNKNOWN);
+
+        budget = TimeBudget.UNLIMITED;
+        CampaignReport resumed = runWithOutages(run -> 40_000, 0);
+        expect(resumed, Result.FAILED, "regression: unavailable");
+        assertThat(resumed.results().get(0).findings().gaps()).isEmpty();
+    }
+
+    @Test
     void anOutageThatTheReferenceNearlyHasCostsOneRun() throws Exception {
         seeds = "1..3";
         expect(runWithOutages(run -> 9_000, 3_000), Result.PASSED);

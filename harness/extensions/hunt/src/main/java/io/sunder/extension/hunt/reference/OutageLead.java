@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Whether the outages of a scenario are much longer on the build under test than on the reference. Kafka promises no
- * length, so a long outage counts for nothing until the runs prove that. The reference then supplies the scenario's
+ * length, so a long outage fails nothing until the runs prove that. The reference then supplies the scenario's
  * {@code max-unavailable}, and a run that exceeds it is the finding. Not thread-safe.
  */
 final class OutageLead {

@@ -28,6 +28,7 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -148,9 +149,13 @@ final class ReferenceComparison implements ReferenceBuild.Session {
 
     /** Only the violations of an added result count. What else its run failed to test, this job did not ask of it. */
     private static RunSummary withoutGaps(RunSummary result) {
+        return withGaps(result, List.of());
+    }
+
+    private static RunSummary withGaps(RunSummary result, List<String> gaps) {
         RunFindings found = result.findings();
-        return result.withFindings(new RunFindings(
-                found.groups(), List.of(), found.expectedAnomalies(), found.guarantees(), found.triaged()));
+        return result.withFindings(
+                new RunFindings(found.groups(), gaps, found.expectedAnomalies(), found.guarantees(), found.triaged()));
     }
 
     private RunSummary add(RunSummary result) {
@@ -215,6 +220,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
 
     /** Returns the next run of each lead, the longest outage first. One proven lead is enough to fail its work. */
     private Stream<LeadOffer> leadOffers() {
+        return openLeads().flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
+    }
+
+    private Stream<OutageLead> openLeads() {
         Set<String> failed = journal.latest().stream()
                 .filter(result -> result.findings().groups().stream()
                         .anyMatch(group -> isOutage(group) && result.findings().is(ReferenceAnswer.REGRESSION, group)))
@@ -223,8 +232,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .collect(Collectors.toSet());
         return leads.values().stream()
                 .filter(lead -> !failed.contains(lead.origin.work()))
-                .sorted(BY_LENGTH.reversed())
-                .flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
+                .sorted(BY_LENGTH.reversed());
     }
 
     private static boolean isOutage(ViolationGroup group) {
@@ -273,7 +281,16 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .collect(Collectors.toMap(
                         group -> group.withTicket(Optional.empty()), group -> lead.attribution(reference.toString())));
         if (answers.isEmpty()) {
-            run.deleteRun();
+            if (!keepIfNews(
+                    run,
+                    new Sample(
+                            lead.scenario,
+                            lead.result.key(),
+                            lead.origin,
+                            false,
+                            run.key().seed()))) {
+                run.deleteRun();
+            }
             return;
         }
         listener.compared(add(
@@ -451,7 +468,32 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         Stream.concat(questions.stream().map(question -> question.key), ofLeads)
                 .distinct()
                 .forEach(this::update);
+        List<OutageLead> likely =
+                openLeads().filter(OutageLead::needsAnotherJob).toList();
+        leads.values().forEach(lead -> markLikely(lead, likely.contains(lead)));
         saveCache();
+    }
+
+    /** A likely regression without its finding keeps the job from passing, as a gap in the result of its lead. */
+    private void markLikely(OutageLead lead, boolean likely) {
+        String gap = "its outage is probably much longer than on " + reference + ", but the comparison is unfinished";
+        Optional<RunSummary> saved = journal.latest().stream()
+                .filter(result -> result.origin().equals(Optional.of(lead.origin)))
+                .findFirst();
+        if (likely
+                != saved.filter(result -> result.findings().gaps().contains(gap))
+                        .isPresent()) {
+            RunKey key = saved.orElseGet(
+                            () -> add(withoutGaps(lead.result).withRunPath("").withSeconds(0)))
+                    .key();
+            journal.update(key, result -> {
+                List<String> gaps = new ArrayList<>(result.findings().gaps());
+                if (!gaps.remove(gap)) {
+                    gaps.add(gap);
+                }
+                return withGaps(result, gaps);
+            });
+        }
     }
 
     private void saveCache() {
