@@ -22,6 +22,10 @@ class FatalErrorsTest extends HistoryCases {
             1 | group             | poll              | NullPointer
             1 | transactions      | abortTransaction  | IllegalState
             0 | transactions      | commitTransaction | ProducerFenced Api Kafka
+            0 | transactions      | commitTransaction | Kafka
+            0 | transactions      | abortTransaction  | Kafka
+            1 | transactions      | abortTransaction  | InvalidRequest Api Kafka
+            0 | transactions      | abortTransaction  | ProducerFenced Api Kafka
             1 | ''                | send              | ProducerFenced Api Kafka
             0 | ''                | send              | UnknownProducerId OutOfOrderSequence Api Kafka
             0 | ''                | poll              | TopicAuthorization Authorization Api Kafka
@@ -56,8 +60,11 @@ class FatalErrorsTest extends HistoryCases {
     void onlyAnEarlierFalseResponseExcusesAnError() {
         String injected = "nemesis: error f begin client>1 effects injected-error=client>1\n";
 
-        expectViolations(0, AnomalyKind.FATAL_ERROR, RUN + injected + BUG);
-        expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + BUG + injected);
-        expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + "nemesis: cut f begin client>1\n" + BUG);
+        String unexpected = error("c", "", "poll", "IllegalState");
+
+        expectViolations(0, AnomalyKind.FATAL_ERROR, RUN + injected + unexpected);
+        expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + unexpected + injected);
+        expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + "nemesis: cut f begin client>1\n" + unexpected);
+        expectViolations(1, AnomalyKind.FATAL_ERROR, RUN + injected + error("c", "", "poll", "NullPointer"));
     }
 }

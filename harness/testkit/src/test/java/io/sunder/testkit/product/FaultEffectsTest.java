@@ -53,7 +53,7 @@ public class FaultEffectsTest {
             drop: {link: 2>101, api: AlterPartition, message: request}| {"partition":["2>101"],"controller-partition":[2]}
             close: {link: client>1, api: Produce, message: request}   | {"partition":["client>1"]}
             delay: {link: 2>1, api: Fetch, message: request, latency: 2s} | {"partition":["2>1"]}
-            error: {link: client>1, api: EndTxn, code: not_coordinator}| {"partition":["client>1"]}
+            error: {link: client>1, api: EndTxn, code: not_coordinator}| {"partition":["client>1"],"injected-error":["client>1"]}
             error: {link: 2>101, api: Fetch, code: inconsistent_cluster_id} | {"partition":["2>101"],"controller-partition":[2],"exit":[2]}
             isolate: {node: 1, effect: cut, clients: true}            | {"partition":["1>101","1>102","1>2","1>3","2>1","3>1","client>1"],"controller-partition":[1]}
             isolate: {node: 101, effect: cut}                         | {"partition":["1>101","101>102","102>101","2>101","3>101"],"controller-partition":[1,2,3]}

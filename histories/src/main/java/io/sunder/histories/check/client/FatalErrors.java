@@ -35,9 +35,9 @@ public final class FatalErrors {
         Map<String, List<Map.Entry<Long, ClientError>>> byCause = new LinkedHashMap<>();
         errors.forEach((event, error) -> {
             boolean inRejectedBatch = rejected.contains(error.client()) && PermittedError.isUnspecific(error);
-            if (event < firstFalsehood
-                    && !inRejectedBatch
-                    && PermittedError.ALL.stream().noneMatch(row -> row.matches(error))) {
+            boolean misled = event > firstFalsehood
+                    && PermittedError.FALSE_RESPONSE.stream().anyMatch(error.exception()::contains);
+            if (!misled && !inRejectedBatch && PermittedError.ALL.stream().noneMatch(row -> row.matches(error))) {
                 byCause.computeIfAbsent(error.cause(), cause -> new ArrayList<>())
                         .add(Map.entry(event, error));
             }

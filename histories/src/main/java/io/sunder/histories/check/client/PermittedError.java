@@ -21,8 +21,17 @@ public record PermittedError(List<String> calls, Optional<Usage> usage, List<Str
     private static final List<String> ANY_CALL = List.of();
     private static final List<String> SEND = List.of("send");
 
+    private static final List<String> ABORT = List.of("abortTransaction");
+
+    /** The other calls of a transactional producer. If one fails, only the abort shows whether the error is fatal. */
+    private static final List<String> ABORTABLE = List.of(
+            "initTransactions", "beginTransaction", "send", "flush", "sendOffsetsToTransaction", "commitTransaction");
+
     /** The errors with which a broker rejects single records, and with them their batch (KIP-467). */
     static final PermittedError REJECTED_RECORD = always(SEND, "InvalidRecordException", "InvalidTimestampException");
+
+    /** The errors with which a client answers an error code or a record that no correct broker would send. */
+    static final List<String> FALSE_RESPONSE = List.of(UNSPECIFIC, "IllegalStateException");
 
     public static final List<PermittedError> ALL = List.of(
             always(ANY_CALL, "AuthenticationException", "AuthorizationException", "UnsupportedVersionException"),
@@ -32,7 +41,10 @@ public record PermittedError(List<String> calls, Optional<Usage> usage, List<Str
             always(SEND, "InvalidRequiredAcksException", "InvalidReplicationFactorException"),
             always(SEND, "UnsupportedCompressionTypeException", "UnsupportedForMessageFormatException"),
             always(SEND, "OutOfOrderSequenceException", "InvalidProducerEpochException"),
-            with(Usage.TRANSACTIONS, ANY_CALL, "ApiException", "CommitFailedException", UNSPECIFIC),
+            with(Usage.TRANSACTIONS, ABORTABLE, "ApiException", "CommitFailedException", UNSPECIFIC),
+            with(Usage.TRANSACTIONS, ABORT, "ProducerFencedException", "InvalidProducerEpochException"),
+            with(Usage.TRANSACTIONS, ABORT, "InvalidPidMappingException", "InvalidTxnStateException"),
+            with(Usage.TRANSACTIONS, ABORT, "OutOfOrderSequenceException", "FencedInstanceIdException", UNSPECIFIC),
             with(
                     Usage.NO_OFFSET_RESET,
                     List.of("poll", "position"),

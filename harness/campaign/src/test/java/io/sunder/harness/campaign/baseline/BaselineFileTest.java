@@ -52,7 +52,7 @@ class BaselineFileTest {
             versions: {kafka: latest}, anomalies: [duplicate], facts: [result-dropped]     | not a range
             versions: {}, anomalies: [duplicate], facts: [result-dropped]                  | a program and its versions
             versions: {kafka: 4.4.0}, anomalies: [duplicate], error: Unexpected            | only the anomaly node-exit
-            versions: {kafka: 4.4.0}, anomalies: [node-exit], error: ' '                   | a part of a node's last error
+            versions: {kafka: 4.4.0}, anomalies: [node-exit], error: ' '                   | a part of an error
             versions: {kafka: 4.4.0}, anomalies: [lost-result], facts: [result-dropped]    | other applications
             anomalies: [duplicate], facts: [result-dropped]                                | key 'versions' is missing
             """)

@@ -189,9 +189,15 @@ final class LinkInjection implements Injection {
         FaultEffects disruption = effect.disruptsLink()
                 ? Effect.PARTITION.on(disrupted).and(Effect.CONTROLLER_PARTITION.on(isolatedFromController()))
                 : FaultEffects.NONE;
-        return disruption
-                .and(Effect.EXIT.on(misledByController()))
-                .and(Effect.INJECTED_ERROR.on(injectsErrors() ? disrupted : List.of()));
+        return disruption.and(Effect.EXIT.on(misledByController())).and(Effect.INJECTED_ERROR.on(misleading()));
+    }
+
+    /** Returns the links whose injected errors may reach a client. A broker relays none that a controller returns. */
+    private List<String> misleading() {
+        return links.keySet().stream()
+                .filter(link -> injectsErrors() && !link.isFromInstance() && !controllers.contains(link.to()))
+                .map(this::name)
+                .toList();
     }
 
     private boolean injectsErrors() {
