@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -60,6 +61,16 @@ public final class LibraryClients implements KafkaClients {
             }
         };
         return new URLClassLoader(jars.stream().map(LibraryClients::url).toArray(URL[]::new), shared);
+    }
+
+    /** Returns the names of a library's settings. {@code config} is the class that defines them in Sunder's client. */
+    public static Set<String> settingNames(ClassLoader library, Class<?> config) {
+        try {
+            return (Set<String>)
+                    library.loadClass(config.getName()).getMethod("configNames").invoke(null);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the library does not list the settings of " + config, e);
+        }
     }
 
     private static URL url(Path jar) {

@@ -41,7 +41,7 @@ class TranslatorTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 1);
     private static final Map<TopicPartition, OffsetAndMetadata> DIVERGENT =
             Map.of(PARTITION, new OffsetAndMetadata(3, Optional.of(2), ""));
-    private static final ClassLoader LIBRARY = LibraryClients.loader(Stream.of(Consumer.class, Scripted.class)
+    private static final ClassLoader LIBRARY = LibraryClients.loader(Stream.<Class<?>>of(Consumer.class, Scripted.class)
             .map(type -> Path.of(URI.create(
                     type.getProtectionDomain().getCodeSource().getLocation().toString())))
             .toList());

@@ -16,6 +16,7 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
 import io.sunder.workloads.adapter.AdapterHello;
 import io.sunder.workloads.adapter.ProgramClients;
+import io.sunder.workloads.client.GroupProtocol;
 import io.sunder.workloads.client.PollRate;
 import io.sunder.workloads.client.ProgramException;
 import io.sunder.workloads.client.RecordedClients.KafkaClients;
@@ -30,6 +31,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.slf4j.LoggerFactory;
 
@@ -141,10 +144,40 @@ public final class RunClients implements AutoCloseable {
         return this;
     }
 
+    /** Returns a warning for each setting of the scenario that its library does not have. */
+    static List<String> ignoredSettings(RunContext run) {
+        if (!ClientChoice.isLibrary(run.scenario())) {
+            return List.of();
+        }
+        ClassLoader library = library(run);
+        WorkloadSettings workload = run.scenario().workload();
+        return Stream.concat(
+                        ignored(workload.get(Workload.PRODUCER), library, ProducerConfig.class, "producer"),
+                        ignored(workload.get(Workload.CONSUMER), library, ConsumerConfig.class, "consumer"))
+                .toList();
+    }
+
+    private static Stream<String> ignored(
+            Map<String, String> settings, ClassLoader library, Class<?> config, String role) {
+        Set<String> known = LibraryClients.settingNames(library, config);
+        return settings.keySet().stream()
+                .filter(name -> !known.contains(name))
+                .sorted()
+                .map(name -> "the " + role + " of this kafka-clients has no setting '" + name
+                        + "'; it has no effect unless a plug-in reads it");
+    }
+
     /** Throws {@link ScenarioException} if a library is unavailable, or a program fails its handshake. */
     public static void requireAvailable(RunContext run) {
         if (ClientChoice.isLibrary(run.scenario())) {
-            library(run);
+            WorkloadSettings workload = run.scenario().workload();
+            Set<String> settings = LibraryClients.settingNames(library(run), ConsumerConfig.class);
+            if (workload.groupProtocols().contains(GroupProtocol.CONSUMER)
+                    && !settings.contains(ConsumerConfig.GROUP_PROTOCOL_CONFIG)) {
+                throw ClientChoice.invalidClient(
+                        workload.get(Workload.CLIENT),
+                        "the group protocol 'consumer' needs the Java client 3.7 or later");
+            }
         }
         ClientChoice.program(run.scenario()).ifPresent(client -> {
             run.console().detail("client    " + SecretSettings.maskedText(client));

@@ -187,8 +187,10 @@ public record TopicSetup(RunContext run, TestBed bed, ClusterAdmin admin, RunTop
         entries.stream()
                 .filter(entry -> entry.value() != null)
                 .forEach(entry -> values.put(entry.name(), entry.value()));
-        List<String> warnings = new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries), values)
-                .compare(log, bed.image());
+        List<String> warnings =
+                new ArrayList<>(new RequestComparison(run.settings(), actual, ClusterAdmin.defined(entries), values)
+                        .compare(log, bed.image()));
+        warnings.addAll(RunClients.ignoredSettings(run));
         KafkaDefinitions defaults = target instanceof ApacheKafka
                 ? KafkaDefinitions.BROKER.with(ClusterAdmin.defaults(entries))
                 : KafkaDefinitions.BROKER;
