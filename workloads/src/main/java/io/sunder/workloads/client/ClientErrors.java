@@ -54,14 +54,15 @@ public final class ClientErrors {
             InvalidTopicException.class,
             InvalidReplicationFactorException.class,
             InvalidRequiredAcksException.class,
-            InvalidTimestampException.class,
-            RecordTooLargeException.class,
-            RecordBatchTooLargeException.class,
             UnsupportedCompressionTypeException.class,
             UnsupportedForMessageFormatException.class);
 
-    private static final List<Class<? extends Throwable>> SINGLE_ATTEMPT =
-            List.of(UnknownTopicOrPartitionException.class, NotEnoughReplicasException.class);
+    private static final List<Class<? extends Throwable>> SINGLE_ATTEMPT = List.of(
+            UnknownTopicOrPartitionException.class,
+            NotEnoughReplicasException.class,
+            InvalidTimestampException.class,
+            RecordTooLargeException.class,
+            RecordBatchTooLargeException.class);
 
     private static final List<Class<? extends Throwable>> BEFORE_QUEUEING =
             List.of(TimeoutException.class, AuthenticationException.class, SerializationException.class);
@@ -87,12 +88,13 @@ public final class ClientErrors {
      *
      * <ul>
      * <li><b>Always definite</b>: the broker or client rejects the record before the append, for a reason that does not
-     *     change between attempts: authorization, topic name, record or batch size, acks, timestamp, compression or
-     *     message format. A scenario that changes ACLs or size limits during the run should use {@code retries=0}.
+     *     change between attempts: authorization, topic name, acks, compression or message format. A scenario that
+     *     changes ACLs during the run should use {@code retries=0}.
      * <li><b>Definite for a single attempt</b>: rejected before the append, but for a transient reason, so an earlier
      *     attempt may have succeeded. For example, attempt 1 is appended and its response lost. The leader restarts,
      *     attempt 2 gets {@code UnknownTopicOrPartition}, and the delivery timeout expires. The producer reports that
-     *     error although the record is in the log. The same applies to {@code NotEnoughReplicas}.
+     *     error although the record is in the log. The same applies to {@code NotEnoughReplicas}, and to the
+     *     limits of sizes and timestamps, since a limit or a broker's clock can change.
      * <li><b>Definite before queueing</b>: a {@code TimeoutException} (including {@code BufferExhaustedException}) from
      *     {@code send()} itself means no metadata or buffer memory within {@code max.block.ms}. In a callback it means
      *     a request without a response, which is indefinite.

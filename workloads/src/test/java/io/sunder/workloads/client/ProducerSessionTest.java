@@ -20,6 +20,7 @@ import java.util.Set;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -142,12 +143,12 @@ class ProducerSessionTest {
     void aProcessContinuesAfterADefiniteFailure() throws InterruptedException {
         ProducerSession session = session(1, Attempts.SEVERAL);
         send(session, 0, 5);
-        producer.failLater(new RecordTooLargeException("16 bytes"));
+        producer.failLater(new InvalidTopicException("a name"));
         send(session, 0, 6);
         assertEquals(
                 List.of(
                         "0 invoke send [[\"send\",\"orders-0\",5]]",
-                        "0 fail send [[\"send\",\"orders-0\",5]] RecordTooLargeException",
+                        "0 fail send [[\"send\",\"orders-0\",5]] InvalidTopicException",
                         "0 invoke send [[\"send\",\"orders-0\",6]]"),
                 run.lines());
     }
