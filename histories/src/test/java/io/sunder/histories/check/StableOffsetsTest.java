@@ -29,6 +29,15 @@ class StableOffsetsTest extends HistoryCases {
     }
 
     @Test
+    void onlyAFollowerServesBeyondATransactionWhoseRecordsWereDeleted() {
+        String history = "1: txn a 10 @ 0\n2: send a 11 @ 1\n"
+                + fault("delete-records", "f1", "a effects record-deletion=a<1") + "4: read a 1=11\n5: end a=1\n"
+                + finalRead(3, "1=11");
+        expectOutcome(Outcome.VALID, HEADER.replaceFirst("\n", " follower-reads=true\n") + history);
+        expectOutcome(Outcome.INVALID, HEADER.replaceFirst("\n", " follower-reads=false\n") + history);
+    }
+
+    @Test
     void aTransactionWithUnknownOffsetsStartsBeforeTheRecordsThatFollowItsEnd() {
         String history = HEADER + """
                 2: begin a 8

@@ -93,7 +93,8 @@ public final class EndOffsetBounds {
         return binding.map(commitment -> new Shortfall(
                         commitment,
                         ofDeposedLeader(commitment.event(), response)
-                                .or(() -> held ? ofLowerLogStart(commitment, response) : Ruling.FORBIDDEN)))
+                                .or(() -> held ? ofLowerLogStart(commitment, response) : Ruling.FORBIDDEN)
+                                .or(() -> held ? ofRestartedFollower(commitment, response) : Ruling.FORBIDDEN)))
                 .orElseGet(() -> new Shortfall(first, revoked.or(() -> ofDeposedLeader(first.event(), response))));
     }
 
@@ -137,6 +138,16 @@ public final class EndOffsetBounds {
                         .map(election -> Ruling.permitted(new LeaderChange(
                                 election, "the previous leader may have deleted the start of an open transaction"))))
                 .and(() -> cleanup.retention(higher.endOffset() - 1, higher.event()));
+    }
+
+    /**
+     * Rules on a last stable offset beyond which a follower may have served records. A follower that restarts its log
+     * at the leader's log start offset does not know a transaction whose records were all deleted.
+     */
+    private Ruling ofRestartedFollower(Commitment higher, EndOffsets.Response response) {
+        return partition.contract().followerReads() && response.endOffset() > 0
+                ? cleanup.retention(response.endOffset() - 1, higher.event())
+                : Ruling.FORBIDDEN;
     }
 
     /** Rules on a final read that ended before a record: an open transaction may have held it back. */
