@@ -12,6 +12,7 @@ import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.extension.hunt.template.InitialSettings;
 import io.sunder.harness.broker.ApacheKafka;
 import io.sunder.harness.broker.Capability;
+import io.sunder.harness.broker.KafkaValues;
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -118,8 +119,7 @@ final class EpisodeGenerator implements Episodes {
      */
     private Limits limits(FeatureSet features) {
         Set<EpisodeProperty> properties = sampler.properties(features);
-        Duration simulated =
-                properties.contains(EpisodeProperty.LONG_TIMEOUTS) ? RECOVERY_WITH_LONG_TIMEOUTS : SIMULATED_RECOVERY;
+        Duration simulated = simulatedRecovery(properties);
         return new Limits(
                         TIME_LIMIT,
                         Optional.empty(),
@@ -131,6 +131,16 @@ final class EpisodeGenerator implements Episodes {
                         Limits.UNLIMITED_TRACE,
                         properties.contains(EpisodeProperty.SHORT_METADATA_LOG))
                 .endingAfterLastHeal(LOAD_AFTER_LAST_HEAL);
+    }
+
+    private Duration simulatedRecovery(Set<EpisodeProperty> episode) {
+        if (episode.contains(EpisodeProperty.LONG_TIMEOUTS)) {
+            return RECOVERY_WITH_LONG_TIMEOUTS;
+        }
+        // Before 3.8, a broker deletes no local segment in its first 30 s, and a tiered episode must wait for that.
+        boolean deletesLate = Target.parse(settings.target()) instanceof ApacheKafka kafka
+                && new KafkaValues(kafka).isOlderThan("3.8");
+        return deletesLate && episode.contains(EpisodeProperty.TIERED) ? RECOVERY : SIMULATED_RECOVERY;
     }
 
     /** Refuses now what the runtime cannot do. Its episodes would otherwise be skipped as unsupported. */

@@ -21,7 +21,8 @@ final class ConsumerFeatures {
                             "async-consumer",
                             15,
                             (episode, draws) -> episode.consumer("group.protocol", "consumer"))
-                    .excluding("For the members of a group, the protocol selects the consumer.", COORDINATED, SHARES));
+                    .excluding("For the members of a group, the protocol selects the consumer.", COORDINATED, SHARES)
+                    .onlyOn(Features.clientSince("3.7.0")));
 
     private ConsumerFeatures() {}
 }

@@ -36,13 +36,8 @@ public final class EpisodeBuilder {
             Map.entry("broker.rack@2", "b"),
             Map.entry("broker.rack@3", "c"));
 
-    /**
-     * Clients never rebootstrap. A client that does trusts a deposed leader (scenario {@code kafka-rebootstrap}), and
-     * every hunt would report that, whatever the broker does.
-     */
+    /** Lets clients retry within the length of a fault. */
     private static final Map<String, String> CLIENT_PROPERTIES = Map.of(
-            "metadata.recovery.strategy",
-            "none",
             "reconnect.backoff.max.ms",
             "100",
             "retry.backoff.max.ms",
@@ -55,6 +50,7 @@ public final class EpisodeBuilder {
     private static final int SECOND_TOPIC_PARTITIONS = 4;
 
     private final String topic;
+    private final Map<String, String> clientProperties;
     private final Map<String, String> topicConfig = new HashMap<>(Map.of("min.insync.replicas", "2"));
     private ClusterSettings cluster = new ClusterSettings(3, 1, NODE_PROPERTIES, Map.of());
     private WorkloadSettings workload = WorkloadSettings.of(Workload.all().get(0));
@@ -66,8 +62,13 @@ public final class EpisodeBuilder {
 
     private boolean twoBrokersPerRack;
 
-    EpisodeBuilder(String topic) {
+    EpisodeBuilder(String topic, boolean clientsCanRebootstrap) {
         this.topic = topic;
+        clientProperties = new HashMap<>(CLIENT_PROPERTIES);
+        if (clientsCanRebootstrap) {
+            // A client that does trusts a deposed leader (kafka-rebootstrap), and every hunt would report that.
+            clientProperties.put("metadata.recovery.strategy", "none");
+        }
     }
 
     /** Returns the cluster: three brokers and one controller, unless a feature has changed that. */
@@ -184,8 +185,8 @@ public final class EpisodeBuilder {
                 .with(Workload.IN_FLIGHT, 200)
                 .with(Workload.RECORD_SIZE, 16)
                 .with(Workload.RATE, RECORDS_PER_SECOND_AND_PARTITION * partitions)
-                .with(Workload.PRODUCER, CLIENT_PROPERTIES)
-                .with(Workload.CONSUMER, CLIENT_PROPERTIES);
+                .with(Workload.PRODUCER, clientProperties)
+                .with(Workload.CONSUMER, clientProperties);
         return producer("request.timeout.ms", 1_000).producer("delivery.timeout.ms", 5_000);
     }
 

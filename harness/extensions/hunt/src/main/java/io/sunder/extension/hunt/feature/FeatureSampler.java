@@ -98,7 +98,8 @@ public final class FeatureSampler {
 
     /** Returns the cluster, the topic and the workload of an episode whose features this sampler has drawn. */
     public EpisodeBuilder apply(FeatureSet episode, String topic) {
-        EpisodeBuilder builder = new EpisodeBuilder(topic);
+        EpisodeBuilder builder =
+                new EpisodeBuilder(topic, Features.clientSince("3.8.0").test(target));
         for (EnabledFeature enabled : episode.features()) {
             RandomDraws values = new RandomDraws(Clock.system().random(enabled.seed(), 0));
             find(enabled).orElseThrow().change().accept(builder, values);

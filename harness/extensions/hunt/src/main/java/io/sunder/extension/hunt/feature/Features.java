@@ -37,6 +37,11 @@ public final class Features {
 
     private Features() {}
 
+    /** Accepts the targets whose episodes have at least this release of the Java client. */
+    static Predicate<Target> clientSince(String version) {
+        return kafkaSince(version).or(target -> !(target instanceof ApacheKafka));
+    }
+
     /** Accepts Apache Kafka from the given release on, and builds of it whose version is not known. */
     static Predicate<Target> kafkaSince(String version) {
         return target -> target instanceof ApacheKafka

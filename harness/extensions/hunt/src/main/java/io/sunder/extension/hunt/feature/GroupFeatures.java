@@ -81,11 +81,7 @@ final class GroupFeatures {
                     .excluding(
                             "The clients of a recreated topic would reuse instance ids that their predecessors still hold.",
                             RECREATED_TOPIC),
-            Feature.of(
-                            CLIENTS,
-                            "members-read-followers",
-                            20,
-                            (episode, draws) -> episode.consumer("client.rack", draws.elementOf(EpisodeBuilder.RACKS)))
+            Feature.of(CLIENTS, "members-read-followers", 20, GroupFeatures::readFollowers)
                     .needing(COORDINATED),
             // A member whose commit is delayed for this long has left the group when the commit arrives.
             Feature.of(
@@ -133,6 +129,14 @@ final class GroupFeatures {
                     .nodeProperty(prefix + "assignment.interval.ms", HEARTBEAT_INTERVAL_MS);
         }
         episode.nodeProperty("group.share.initialize.retry.interval.ms", 5_000);
+    }
+
+    /**
+     * A member keeps its read replica for {@code metadata.max.age.ms}. If that ends after one fetch, each redirection
+     * puts the partition behind the others again, and a backlog in those can starve it.
+     */
+    private static void readFollowers(EpisodeBuilder episode, RandomDraws draws) {
+        episode.consumer("client.rack", draws.elementOf(EpisodeBuilder.RACKS)).consumer("metadata.max.age.ms", 5_000);
     }
 
     private static void shareGroup(EpisodeBuilder episode, RandomDraws draws) {

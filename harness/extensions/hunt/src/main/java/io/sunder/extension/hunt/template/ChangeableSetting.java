@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -53,6 +54,9 @@ public record ChangeableSetting(Owner owner, String name, String since, ConfigDe
             "remote.storage.enable", "Turning it off deletes the remote records.",
             "remote.log.copy.disable", "It must change together with the local retention, as in `suspend-uploads`.",
             "transaction.partition.verification.enable", "Without it, Kafka allows hanging transactions (KIP-890).");
+
+    /** These only rise. A lower one can reject the retry of a written batch ({@code kafka-duplicate-after-split}). */
+    private static final Set<String> BATCH_LIMITS = Set.of("max.message.bytes", "message.max.bytes");
 
     /** What has the setting. */
     public enum Owner {
@@ -136,7 +140,7 @@ public record ChangeableSetting(Owner owner, String name, String since, ConfigDe
                 ? LongStream.of((initial + 1) / 2, 2 * initial)
                 : LongStream.of(WIDE_LIMIT);
         return numbers.map(number -> Math.max(min, Math.min(max, number)))
-                .filter(number -> number != initial)
+                .filter(number -> BATCH_LIMITS.contains(name) ? number > initial : number != initial)
                 .boxed()
                 .toList();
     }

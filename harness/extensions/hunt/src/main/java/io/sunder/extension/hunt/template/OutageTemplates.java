@@ -40,7 +40,8 @@ final class OutageTemplates {
             last("log-dir-outage", 30, LOG_DIRS, OutageTemplates::logDirOutage),
             last("voter-outage", 10, QUORUM, OutageTemplates::voterOutage)
                     .excluding(QuorumTemplates.FIXED_VOTERS, STATIC_QUORUM),
-            last("controller-cut-off", 25, QUORUM, OutageTemplates::controllerCutOff),
+            last("controller-cut-off", 25, QUORUM, OutageTemplates::controllerCutOff)
+                    .excluding("The failed broker would be a second voter, which leaves no majority.", COMBINED),
             last("broker-cut-off", 7, ANY, OutageTemplates::brokerCutOff));
 
     private OutageTemplates() {}

@@ -155,20 +155,28 @@ public record ShuffleReplicasFault(String topic, Duration every, boolean alwaysC
         void restore() {
             boolean restored = healCheck.awaitEnd(() -> {
                 if (!moved.isEmpty()) {
-                    if (alwaysCancel) {
-                        Map<String, Optional<List<Integer>>> cancellations = new LinkedHashMap<>();
-                        moved.forEach(partition -> cancellations.put(partition, Optional.empty()));
-                        administrator.alterReassignments(cancellations);
-                    }
                     Map<String, Optional<List<Integer>>> back = new LinkedHashMap<>();
                     moved.forEach(partition -> back.put(partition, Optional.of(originalReplicas(partition))));
-                    moved.removeAll(administrator.alterReassignments(back));
+                    if (alwaysCancel) {
+                        back.keySet().removeAll(cancelMoves());
+                    }
+                    if (!back.isEmpty()) {
+                        moved.removeAll(administrator.alterReassignments(back));
+                    }
                 }
                 return !moved.isEmpty();
             });
             if (!restored) {
                 throw new AdminException(moved + " cannot be reassigned to their original replicas");
             }
+        }
+
+        /** Returns the moves that remain. The controller does not cancel one while no original replica could lead. */
+        private Set<String> cancelMoves() {
+            Map<String, Optional<List<Integer>>> cancellations = new LinkedHashMap<>();
+            moved.forEach(partition -> cancellations.put(partition, Optional.empty()));
+            administrator.alterReassignments(cancellations);
+            return administrator.reassigning(List.copyOf(moved));
         }
 
         @Override
