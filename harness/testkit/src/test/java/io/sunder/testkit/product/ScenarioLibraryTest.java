@@ -35,7 +35,8 @@ class ScenarioLibraryTest {
         assertEquals(name, scenario.name());
         assertFalse(scenario.about().isBlank());
         assertEquals(
-                List.of("kafka-17801", "kafka-commit-within-poll").contains(name),
+                List.of("kafka-17801", "kafka-8350", "kafka-commit-within-poll", "kafka-segment-counted-twice")
+                        .contains(name),
                 scenario.faults().isEmpty(),
                 "only these bugs need no fault");
     }
@@ -47,8 +48,10 @@ class ScenarioLibraryTest {
 
         for (TopicSpec topic : scenario.topics()) {
             TopicGuarantees guarantees = TopicGuarantees.of(topic.replicationFactor(), topic.config());
-            if (guarantees.cleanupPolicy() == CleanupPolicy.COMPACT
-                    || guarantees.retention().isPresent()) {
+            boolean removes = guarantees.cleanupPolicy() == CleanupPolicy.COMPACT
+                    || guarantees.retention().isPresent();
+            // In a scenario without faults, the expected violation is the witness.
+            if (removes && !scenario.faults().isEmpty()) {
                 assertTrue(
                         scenario.faults().stream()
                                 .anyMatch(spec -> !spec.optional()
