@@ -70,7 +70,7 @@ final class CorpusCommands {
         private Selection selection = new Selection();
 
         @Mixin
-        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(WorkerTuning.parallelism());
+        private SharedOptions.Jobs jobs = new SharedOptions.Jobs(1);
 
         @Option(names = "--fresh", description = "Repeat the saved runs too, after a change of what a run records.")
         private boolean fresh;
@@ -82,10 +82,17 @@ final class CorpusCommands {
             try (Console console = StandardOutput.console();
                     GracefulShutdown shutdown = new GracefulShutdown()) {
                 Runtimes.forExactReplay().prepare(console);
-                selection.corpus().save(entries, fresh, jobs.count(), shutdown.runs(), (planned, result) -> {
-                    results.add(result);
-                    console.print(describe(result));
-                });
+                selection
+                        .corpus()
+                        .save(
+                                entries,
+                                fresh,
+                                jobs.countOr(WorkerTuning.parallelism()),
+                                shutdown.runs(),
+                                (planned, result) -> {
+                                    results.add(result);
+                                    console.print(describe(result));
+                                });
                 long saved = results.stream().filter(RunSummary::hasVerdict).count();
                 boolean stopped = shutdown.runs().isStopped();
                 console.print(saved + " runs saved, " + (results.size() - saved) + " failed"
