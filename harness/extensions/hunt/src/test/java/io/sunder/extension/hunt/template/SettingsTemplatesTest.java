@@ -26,6 +26,8 @@ class SettingsTemplatesTest {
         "BROKER, num.replica.fetchers, 2",
         "BROKER, max.connections, 1000000",
         "BROKER, log.cleaner.io.buffer.load.factor, 0.45",
+        "BROKER, message.max.bytes, 2097176", // a limit of batches only rises
+        "TOPIC, max.message.bytes, 2097176",
         "TOPIC, segment.ms, 250 1000",
         "TOPIC, segment.index.bytes, 2048 8192",
         "TOPIC, segment.bytes, 536870912 2000000000",
