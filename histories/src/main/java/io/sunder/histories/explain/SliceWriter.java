@@ -2,6 +2,7 @@ package io.sunder.histories.explain;
 
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.RequirementsJson;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.HistoryLines;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class SliceWriter implements HistoryLines.Visitor {
             SliceWriter writer = new SliceWriter(out, selection, historyIndex, origin);
             HistoryLines.read(history, writer);
             for (MissingEvidence missing : historyIndex.missingEvidence()) {
-                writer.line(missing.row(++writer.lastIndex));
+                writer.line(EventJson.row(missing, ++writer.lastIndex));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.MetadataDifference;
 import io.sunder.histories.history.event.MetadataDifference.Aspect;
 import io.sunder.histories.history.event.QuorumEvent.MetadataComparison;
@@ -77,7 +78,7 @@ class BrokerStateTest {
     private static String difference(Aspect aspect, long idleMs) {
         var comparison = new MetadataComparison(
                 List.of(1), List.of(new MetadataDifference(2, aspect, "orders-0", "a", "b", idleMs)));
-        return "quorum: " + JsonMapper.shared().writeValueAsString(comparison.json()) + "\n";
+        return "quorum: " + JsonMapper.shared().writeValueAsString(EventJson.write(comparison)) + "\n";
     }
 
     private String judge(String history) {

@@ -9,6 +9,7 @@ import io.sunder.histories.Histories;
 import io.sunder.histories.history.ContractOverrides;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.Requirements;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.ExternalRead;
@@ -453,11 +454,13 @@ class ExternalWritesTest {
             lines.set(0, lines.get(0).replaceFirst("\\{", "{\"application\":{\"reads\":[\"workload\"]},"));
         }
         lines.add(observed(
-                lines.size() - 1, ExternalRead.F, new ExternalRead(List.of("workload"), "sunder-", required).json()));
+                lines.size() - 1,
+                ExternalRead.F,
+                EventJson.write(new ExternalRead(List.of("workload"), "sunder-", required))));
         long end = log.length == 0 ? 0 : log[log.length - 1].lastOffset() + 1;
         ContractOverrides settings = ContractOverrides.ofJson(JSON.readTree(contract));
         FinalBatches batches = new FinalBatches("orders-0", status, logStart, end, settings, List.of(log));
-        lines.add(observed(lines.size() - 1, FinalBatches.F, batches.json()));
+        lines.add(observed(lines.size() - 1, FinalBatches.F, EventJson.write(batches)));
         if (traced) {
             trace.write(directory.resolve(TraceFile.NAME));
         }

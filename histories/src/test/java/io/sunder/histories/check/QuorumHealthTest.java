@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.histories.history.EventType;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.QuorumEvent;
 import io.sunder.histories.history.event.QuorumEvent.CommittedVoterSet;
 import io.sunder.histories.history.event.QuorumEvent.LeaderVoterSet;
@@ -150,7 +151,7 @@ class QuorumHealthTest {
     }
 
     private static String line(QuorumEvent event) {
-        return "quorum: " + JsonMapper.shared().writeValueAsString(event.json()) + "\n";
+        return "quorum: " + JsonMapper.shared().writeValueAsString(EventJson.write(event)) + "\n";
     }
 
     private String judge(String history) {

@@ -1,5 +1,6 @@
 package io.sunder.histories.convert.merge;
 
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.event.NemesisEvent.Note;
 import io.sunder.histories.history.event.NemesisEvent.NoteKind;
@@ -53,10 +54,10 @@ public final class ImportNotes {
 
     /** Writes the missing evidence and alarms as events. */
     public void write(ImportedEvents out) {
-        missing.values().forEach(evidence -> out.fault(evidence.f(), evidence.json()));
+        missing.values().forEach(evidence -> out.fault(evidence.f(), EventJson.write(evidence)));
         if (!alarms.isEmpty()) {
             Note note = new Note(NoteKind.ALARM, alarms());
-            out.fault(note.f(), note.json());
+            out.fault(note.f(), EventJson.write(note));
         }
     }
 

@@ -7,6 +7,7 @@ import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.HistoryHeader.Expectations;
 import io.sunder.histories.history.HistoryHeader.HeaderTopic;
 import io.sunder.histories.history.SourceProfile;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.read.HistorySource;
 import java.util.Collection;
@@ -64,7 +65,7 @@ public final class ImportedEvents {
 
     /** Writes the event that shows the history to be complete. */
     public void end() {
-        fault(NemesisEvent.END.f(), NemesisEvent.END.json());
+        fault(NemesisEvent.END.f(), EventJson.write(NemesisEvent.END));
     }
 
     /** Writes an informational nemesis event, which neither proves that a fault took effect nor excuses an anomaly. */

@@ -44,7 +44,18 @@ public final class EventJson {
 
     private EventJson() {}
 
-    static JsonNode write(RunEvent event) {
+    /** Returns a whole row with an index, for a copy of a history. It has the time of the previous row. */
+    public static JsonNode row(MissingEvidence event, long index) {
+        return NODES.objectNode()
+                .put("index", index)
+                .put("process", "nemesis")
+                .put("type", "info")
+                .put("f", event.f())
+                .set(VALUE, write(event));
+    }
+
+    /** Returns the field {@code value} of an event in a history. */
+    public static JsonNode write(RunEvent event) {
         ObjectNode json = NODES.objectNode();
         if (event instanceof PartitionReports all) {
             all.reports()

@@ -3,8 +3,6 @@ package io.sunder.histories.history.event;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.StrictJson.OmittedIfEmpty;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Evidence that was declared but is absent, that a run has lost, or that a reader has skipped, cut or guessed. It makes
@@ -46,17 +44,6 @@ public record MissingEvidence(
     /** Returns one line for people. */
     public String describe() {
         return "evidence for " + what + " is missing: " + why;
-    }
-
-    /** Returns the event with an index, for a copy of a history. It has the time of the previous event. */
-    public JsonNode row(long index) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("index", index)
-                .put("process", "nemesis")
-                .put("type", "info")
-                .put("f", F)
-                .set("value", json());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.sunder.histories.history.event;
 
-import tools.jackson.databind.JsonNode;
-
 /**
  * An event of a history that is no client operation. The recorder and all readers share these records, whose JSON is
  * specified in {@code docs/reference/history-format.md}. An {@code asOf} is the next unused event index at the time at
@@ -10,9 +8,4 @@ import tools.jackson.databind.JsonNode;
 public sealed interface RunEvent permits NemesisEvent, ObserverEvent {
     /** Returns the field {@code f} of the event. */
     String f();
-
-    /** Returns the field {@code value} of the event. */
-    default JsonNode json() {
-        return EventJson.write(this);
-    }
 }

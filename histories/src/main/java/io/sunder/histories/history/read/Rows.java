@@ -2,6 +2,7 @@ package io.sunder.histories.history.read;
 
 import io.sunder.histories.history.MalformedEventException;
 import io.sunder.histories.history.SourceProfile;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.MissingEvidence;
 import io.sunder.histories.history.read.LineFeed.LongLineException;
 import java.io.IOException;
@@ -109,7 +110,7 @@ public final class Rows {
         try {
             Optional<String> truncation = rows.read();
             if (truncation.isPresent()) {
-                rows.row(MissingEvidence.ofTruncation(truncation.get()).row(nextIndex.get()));
+                rows.row(EventJson.row(MissingEvidence.ofTruncation(truncation.get()), nextIndex.get()));
             }
             return truncation;
         } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.LineBuffer;
 import io.sunder.histories.history.OperationKind;
 import io.sunder.histories.history.SunderException;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.NemesisEvent;
 import io.sunder.histories.history.event.RunEvent;
 import io.sunder.histories.history.read.OpenTransaction;
@@ -429,7 +430,8 @@ public final class HistoryRecorder implements AutoCloseable {
     /** Records an event of the nemesis or the observer. */
     public long record(RunEvent event) {
         String process = event instanceof NemesisEvent ? "nemesis" : "observer";
-        return append(encodeGeneric(tail().put(PROCESS).putString(process), EventType.INFO, event.f(), event.json()));
+        return append(encodeGeneric(
+                tail().put(PROCESS).putString(process), EventType.INFO, event.f(), EventJson.write(event)));
     }
 
     /** Blocks until all recorded events have been written to the operating system. */

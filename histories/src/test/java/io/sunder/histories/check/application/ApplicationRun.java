@@ -7,6 +7,7 @@ import io.sunder.histories.history.event.ApplicationEvent.InstanceChanged;
 import io.sunder.histories.history.event.ApplicationEvent.InstanceState;
 import io.sunder.histories.history.event.ApplicationEvent.ResultSet;
 import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.GroupApi;
@@ -87,7 +88,7 @@ public final class ApplicationRun {
 
     public ApplicationRun event(ApplicationEvent event) {
         history.append("application: ")
-                .append(JsonMapper.shared().writeValueAsString(event.json()))
+                .append(JsonMapper.shared().writeValueAsString(EventJson.write(event)))
                 .append('\n');
         return this;
     }

@@ -16,6 +16,7 @@ import io.sunder.histories.history.event.ApplicationEvent.Results;
 import io.sunder.histories.history.event.ApplicationEvent.SendState;
 import io.sunder.histories.history.event.ApplicationEvent.Stall;
 import io.sunder.histories.history.event.ApplicationResult;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
@@ -65,7 +66,7 @@ class SeveralOutputsTest {
         events.addAll(Results.chunks(ResultSet.ACTUAL, 1, rows));
         String text = "header app.reads=in\n" + ApplicationRun.INPUT + ApplicationRun.FINAL_READ
                 + events.stream()
-                        .map(event -> "application: " + event.json() + "\n")
+                        .map(event -> "application: " + EventJson.write(event) + "\n")
                         .collect(Collectors.joining());
         Path file = HistoryText.write(directory, text);
         Files.writeString(file, Files.readString(file).replace("\"reads\":[\"in\"]", OUTPUTS));

@@ -136,6 +136,6 @@ class EventJsonTest {
     }
 
     private static String text(RunEvent event) {
-        return JsonMapper.shared().writeValueAsString(event.json()).replace('"', '\'');
+        return JsonMapper.shared().writeValueAsString(EventJson.write(event)).replace('"', '\'');
     }
 }

@@ -8,6 +8,7 @@ import io.sunder.harness.cluster.NodeFiles;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogPositions;
 import io.sunder.histories.history.PartitionName;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.event.ObserverEvent.Source;
@@ -161,7 +162,7 @@ class ServerLogsTest {
 
     private static Object fields(PartitionName name, LoggedChange change) {
         return JsonMapper.shared()
-                .convertValue(new PartitionReports(Source.REPLICA, Map.of(name, change)).json(), Map.class)
+                .convertValue(EventJson.write(new PartitionReports(Source.REPLICA, Map.of(name, change))), Map.class)
                 .get(name.text());
     }
 }

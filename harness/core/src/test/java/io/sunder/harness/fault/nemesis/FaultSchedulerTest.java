@@ -17,6 +17,7 @@ import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.link.Cut;
 import io.sunder.harness.link.Direction;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.FaultEffects;
 import io.sunder.histories.history.event.FaultEvent;
 import java.time.Duration;
@@ -457,8 +458,8 @@ class FaultSchedulerTest {
             early.begin();
             assertFalse(early.awaitOver(ofMillis(49)));
             assertTrue(early.awaitOver(ofMillis(2)));
-            early.writeTo(event ->
-                    events.add(event.f() + " " + event.json().get("phase").asString() + " " + event.atStart()));
+            early.writeTo(event -> events.add(
+                    event.f() + " " + EventJson.write(event).get("phase").asString() + " " + event.atStart()));
         }
         start(atStart(50));
         clock.runUntilMs(1000);
@@ -500,7 +501,7 @@ class FaultSchedulerTest {
                     @Override
                     public void record(FaultEvent event) {
                         write(JsonMapper.shared()
-                                .convertValue(event.json(), new TypeReference<Map<String, Object>>() {}));
+                                .convertValue(EventJson.write(event), new TypeReference<Map<String, Object>>() {}));
                     }
 
                     @Override

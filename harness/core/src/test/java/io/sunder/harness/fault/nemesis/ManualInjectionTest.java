@@ -15,6 +15,7 @@ import io.sunder.harness.fault.FaultException;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.link.LinkMesh;
+import io.sunder.histories.history.event.EventJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,8 @@ class ManualInjectionTest {
             (fault, random) -> roleExists ? context.prepare(fault, random) : Optional.empty(),
             new FakeRoles(),
             () -> 0,
-            event -> events.add(event.id() + " " + event.json().get("phase").asString()),
+            event -> events.add(
+                    event.id() + " " + EventJson.write(event).get("phase").asString()),
             () -> Duration.ofNanos(System.nanoTime() - origin),
             id -> new SplittableRandom(1));
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.harness.run.observe.ClusterView.PartitionView;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.util.List;
@@ -70,8 +71,7 @@ class ClusterViewTest {
 
         assertEquals(
                 "{'a-0':{'leader':2,'epoch':5,'isr':[2,3],'reported-by':[2,3],'as-of':17}}".replace('\'', '"'),
-                new PartitionReports(Source.CLUSTER, view.toReports(broker -> broker == 3 ? 17 : 40))
-                        .json()
+                EventJson.write(new PartitionReports(Source.CLUSTER, view.toReports(broker -> broker == 3 ? 17 : 40)))
                         .toString());
     }
 

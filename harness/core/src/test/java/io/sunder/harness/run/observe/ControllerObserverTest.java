@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.sunder.harness.broker.metadata.MetadataLogFollower.Update;
 import io.sunder.harness.broker.metadata.PartitionImage.Change;
 import io.sunder.harness.broker.metadata.PartitionState;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.histories.history.event.ObserverEvent.PartitionReports;
 import io.sunder.histories.history.event.ObserverEvent.Source;
 import java.util.List;
@@ -48,7 +49,7 @@ class ControllerObserverTest {
     private static String events(Update update) {
         return ControllerObserver.events(update, 17, "a"::equals).stream()
                 .map(reports -> JsonMapper.shared()
-                        .convertValue(new PartitionReports(Source.CONTROLLER, reports).json(), Map.class))
+                        .convertValue(EventJson.write(new PartitionReports(Source.CONTROLLER, reports)), Map.class))
                 .toList()
                 .toString();
     }

@@ -7,6 +7,7 @@ import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.ClusterSpec;
 import io.sunder.harness.fault.FakeCluster;
 import io.sunder.harness.run.plan.ClusterTimeouts;
+import io.sunder.histories.history.event.EventJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,8 +32,8 @@ class NodeJournalTest {
                 node -> Duration.ofSeconds(60),
                 (node, since) -> responded,
                 () -> nanos,
-                event -> events.add(
-                        JsonMapper.shared().convertValue(event.json(), new TypeReference<Map<String, Object>>() {})));
+                event -> events.add(JsonMapper.shared()
+                        .convertValue(EventJson.write(event), new TypeReference<Map<String, Object>>() {})));
     }
 
     private List<String> eventsOf(int node) {

@@ -3,6 +3,7 @@ package io.sunder.harness.run.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.run.observe.SuspensionDetector.Gap;
+import io.sunder.histories.history.event.EventJson;
 import io.sunder.workloads.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,9 +41,8 @@ class SuspensionDetectorTest {
         assertEquals(
                 "{\"id\":\"harness\",\"phase\":\"note\",\"targets\":[],\"from\":1,\"to\":5,\"by\":\"the machine slept\"}",
                 new JsonMapper()
-                        .writeValueAsString(new Gap(1, 5, "the machine slept", Duration.ofHours(1))
-                                .event()
-                                .json()));
+                        .writeValueAsString(
+                                EventJson.write(new Gap(1, 5, "the machine slept", Duration.ofHours(1)).event())));
     }
 
     @Test
