@@ -35,6 +35,8 @@ class FatalErrorsTest extends HistoryCases {
             1 | group             | poll              | CommitFailed Kafka
             0 | static-membership | poll              | FencedInstanceId Api Kafka
             1 | group             | poll              | FencedInstanceId Api Kafka
+            0 | group             | poll              | UnknownMemberId Api Kafka
+            1 | group             | poll              | StaleMemberEpoch Api Kafka
             0 | group             | poll              | Kafka
             1 | no-offset-reset   | poll              | Kafka
             """)
