@@ -16,5 +16,6 @@ time-limit: 3s
 reproduces:
   ticket: KAFKA-8350
   releases: [4.1.1]
+  unaffected: kafka:4.2.1
   anomalies: [no-progress]
   step: acknowledged no send
