@@ -28,5 +28,5 @@ reproduces:
   ticket: kafka-uncommitted-outcome
   releases: [4.4.0]
   anomalies: [no-progress]
-  step: committed no transaction for the last
+  step: committed no transaction between
   error: which is <= the last seen epoch
