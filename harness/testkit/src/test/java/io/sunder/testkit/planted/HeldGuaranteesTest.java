@@ -79,7 +79,7 @@ class HeldGuaranteesTest {
         for (GuaranteeResult row : held) {
             boolean changed = row.guarantee() == Guarantee.REPLICATION
                     ? detectsPrematureCommits(history, file.resolveSibling(TRACE))
-                    : control.of(row.guarantee()).status() == Status.HELD && detectsAny(plants.of(row), history, row);
+                    : detectsAny(plants.of(row), history, control.of(row.guarantee()));
             softly.assertThat(changed)
                     .withFailMessage("no plant changes '%s %s'", row.label(), row.summary())
                     .isTrue();
@@ -88,13 +88,18 @@ class HeldGuaranteesTest {
         return held;
     }
 
-    /** A single plant can be legal, for example the removal of a record that compaction may have deleted. */
-    private boolean detectsAny(List<Consumer<JsonHistory>> plants, JsonHistory history, GuaranteeResult row)
+    /**
+     * A single plant can be legal, for example the removal of a record that compaction may have deleted.
+     *
+     * @param control the row without a plant; it is undecided if it needs the trace, which a copy lacks
+     */
+    private boolean detectsAny(List<Consumer<JsonHistory>> plants, JsonHistory history, GuaranteeResult control)
             throws IOException {
         for (Consumer<JsonHistory> plant : plants) {
             JsonHistory copy = history.copy();
             plant.accept(copy);
-            if (check(copy, folder).of(row.guarantee()).status().compareTo(Status.HELD) > 0) {
+            Status planted = check(copy, folder).of(control.guarantee()).status();
+            if (planted.compareTo(Status.HELD) > 0 && planted.compareTo(control.status()) > 0) {
                 return true;
             }
         }

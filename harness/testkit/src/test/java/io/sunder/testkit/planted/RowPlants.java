@@ -75,7 +75,10 @@ final class RowPlants {
             case NO_DUPLICATES -> at(reads.stream(), RowPlants::duplicateRecord);
             case CONSISTENT_READS ->
                 at(reads.stream(), (copy, read) -> ((ArrayNode) read.in(copy).get(0)).set(1, UNUSED));
-            case ORDER -> at(reads.stream().filter(read -> read.records.size() > 1), RowPlants::swapRecords);
+            case ORDER ->
+                reads.stream().anyMatch(read -> read.records.size() > 1)
+                        ? at(reads.stream().filter(read -> read.records.size() > 1), RowPlants::swapRecords)
+                        : at(steps(), RowPlants::joinAndSwap);
             case MONOTONIC_READS ->
                 row.summary().matches("\\S+ end offsets?")
                         ? at(succeeded("end-offsets"), (copy, event) -> setOffsets(copy.event(index(event)), 0))
@@ -203,6 +206,12 @@ final class RowPlants {
                 .map(send -> send.get(2))
                 .filter(other::containsKey)
                 .forEach(record -> ((ArrayNode) record).set(0, other.get(record).get(0)));
+    }
+
+    /** Joins two reads first, so that no record is read before it is sent. */
+    private static void joinAndSwap(JsonHistory copy, Step step) {
+        ArrayNode joined = step.next.in(copy).insert(0, step.previous.in(copy).remove(0));
+        swapRecords(copy, new Read(step.next.event, step.next.process, step.next.partition, joined.deepCopy()));
     }
 
     private static void reverseIds(ArrayNode results) {
