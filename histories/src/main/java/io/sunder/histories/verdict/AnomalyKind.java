@@ -113,7 +113,7 @@ public enum AnomalyKind implements AnomalySelector {
     INT_POLL_SKIP(CONSISTENT_READS, "int-poll-skip", "a consumer skipped a visible record within one poll"),
     NONMONOTONIC_POLL(MONOTONIC_READS, "nonmonotonic-poll", "a consumer's position moved backwards between two polls"),
     INT_NONMONOTONIC_POLL(MONOTONIC_READS, "int-nonmonotonic-poll", "offsets decrease within one poll"),
-    LOST_COMMIT(PROCESSING, "lost-commit", "a group member started a partition below the group's committed offset"),
+    LOST_COMMIT(PROCESSING, "lost-commit", "a group did not continue at its committed offset"),
     GROUP_SKIP(PROCESSING, "group-skip", "a group skipped a visible record, and none of its members received it"),
     REVOKED_READ(PROCESSING, "revoked-read", "a group member received records of a partition that it had given up"),
     TWICE_PROCESSED(NO_DUPLICATES, "twice-processed", "two committed transactions of a group consumed the same record"),

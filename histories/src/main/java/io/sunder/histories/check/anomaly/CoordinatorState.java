@@ -64,14 +64,16 @@ final class CoordinatorState {
                     }
                     String text = returned(fetch.offset(), fetch.event()) + ", although no member had received value "
                             + partition.value(row) + " at offset " + offset;
-                    report.add(partition.anomaly(
-                            AnomalyKind.GROUP_SKIP,
-                            strictest.ruling(),
-                            offset,
-                            row,
-                            () -> text,
-                            partition.seenEvent(row),
-                            fetch.event()));
+                    report.add(partition
+                            .anomaly(
+                                    AnomalyKind.GROUP_SKIP,
+                                    strictest.ruling(),
+                                    offset,
+                                    row,
+                                    () -> text,
+                                    partition.seenEvent(row),
+                                    fetch.event())
+                            .upTo(strictest.lastOffset()));
                 });
     }
 

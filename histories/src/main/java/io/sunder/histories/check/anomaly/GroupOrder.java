@@ -1,5 +1,7 @@
 package io.sunder.histories.check.anomaly;
 
+import static io.sunder.histories.verdict.GuaranteeText.counted;
+
 import io.sunder.histories.check.finding.Anomaly;
 import io.sunder.histories.check.finding.Report;
 import io.sunder.histories.check.index.Commits;
@@ -16,6 +18,7 @@ import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.verdict.AnomalyKind;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -257,14 +260,16 @@ public final class GroupOrder {
                             + " (" + partition.at(move.event())
                             + "), which the group had not committed, and skipped value " + partition.value(row)
                             + " at offset " + records.offset(row) + ", which no member received";
-                    report.add(partition.anomaly(
-                            AnomalyKind.GROUP_SKIP,
-                            skipped.ruling(),
-                            records.offset(row),
-                            row,
-                            () -> text,
-                            partition.existedEvent(row),
-                            move.event()));
+                    report.add(partition
+                            .anomaly(
+                                    AnomalyKind.GROUP_SKIP,
+                                    skipped.ruling(),
+                                    records.offset(row),
+                                    row,
+                                    () -> text,
+                                    partition.existedEvent(row),
+                                    move.event())
+                            .upTo(skipped.lastOffset()));
                 });
     }
 
@@ -298,26 +303,36 @@ public final class GroupOrder {
         if (strictest.isEmpty()) {
             return;
         }
-        int row = strictest.get().row();
-        if (!received && strictest.get().ruling().isForbidden()) {
+        PartitionCheck.RuledRecord skipped = strictest.get();
+        int row = skipped.row();
+        if (!received && skipped.ruling().isForbidden()) {
             partition.newlyReported().addSkipped(progress, from, move.to());
         }
         String text = describeMember(move) + " continued at offset " + move.to() + " of " + partition.name() + " ("
                 + partition.at(move.event()) + "), although "
                 + (from == move.from() ? "its position was " : "the group had committed ") + from + " ("
                 + partition.at(positionEvent)
-                + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail;
-        report.add(partition
+                + "), and skipped value " + partition.value(row) + " at offset " + records.offset(row) + ", " + detail
+                + (skipped.count() > 1 ? "; it skipped " + counted(skipped.count(), "record") + " in all" : "");
+        Function<AnomalyKind, Anomaly> anomaly = reported -> partition
                 .anomaly(
-                        kind,
-                        strictest.get().ruling(),
+                        reported,
+                        skipped.ruling(),
                         records.offset(row),
                         row,
                         () -> text,
                         positionEvent,
                         partition.existedEvent(row),
                         move.event())
-                .withContext(positionEvent, move.event()));
+                .withContext(positionEvent, move.event());
+        if (kind != AnomalyKind.GROUP_SKIP) {
+            report.add(anomaly.apply(kind));
+        }
+        if (!received) {
+            report.add(anomaly.apply(AnomalyKind.GROUP_SKIP)
+                    .upTo(skipped.lastOffset())
+                    .consequenceIf(kind == AnomalyKind.LOST_COMMIT));
+        }
     }
 
     /** With auto-commit, another member may have passed the offsets, and committed the position beyond them. */

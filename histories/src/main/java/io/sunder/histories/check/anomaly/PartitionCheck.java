@@ -115,8 +115,8 @@ public final class PartitionCheck {
         }
     }
 
-    /** A record, the ruling on it, and the number of records that were considered. */
-    public record RuledRecord(int row, Ruling ruling, int count) {}
+    /** A record, the ruling on it, and the number and the highest offset of the records that were considered. */
+    public record RuledRecord(int row, Ruling ruling, int count, long lastOffset) {}
 
     /** Creates the view of the partition with the given id, with the records that earlier checkers reported. */
     public PartitionCheck(Scope scope, int number) {
@@ -353,13 +353,14 @@ public final class PartitionCheck {
             }
             Ruling ruling = rule.apply(row);
             if (undecided.isEmpty() && ruling.answer() == Ruling.Answer.UNDECIDED) {
-                undecided.add(new RuledRecord(row, ruling, 1));
+                undecided.add(new RuledRecord(row, ruling, 1, records().offset(row)));
             }
             return ruling.isForbidden();
         });
         return forbidden == Records.NONE
                 ? undecided.stream().findFirst()
-                : Optional.of(new RuledRecord(forbidden, Ruling.FORBIDDEN, 1));
+                : Optional.of(new RuledRecord(
+                        forbidden, Ruling.FORBIDDEN, 1, records().offset(forbidden)));
     }
 
     /** Calls the consumer with each row inside a gap. */
@@ -373,7 +374,7 @@ public final class PartitionCheck {
      * permit the finding.
      */
     Optional<RuledRecord> strictest(long fromOffset, long toOffset, IntPredicate filter, IntFunction<Ruling> rule) {
-        List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0)));
+        List<RuledRecord> strictest = new ArrayList<>(List.of(new RuledRecord(Records.NONE, Ruling.FORBIDDEN, 0, 0)));
         records().forEachBetween(fromOffset, toOffset, row -> {
             if (!filter.test(row)) {
                 return;
@@ -384,7 +385,11 @@ public final class PartitionCheck {
                 boolean stricter = known.count == 0 || ruling.isStricterThan(known.ruling);
                 strictest.set(
                         0,
-                        new RuledRecord(stricter ? row : known.row, stricter ? ruling : known.ruling, known.count + 1));
+                        new RuledRecord(
+                                stricter ? row : known.row,
+                                stricter ? ruling : known.ruling,
+                                known.count + 1,
+                                records().offset(row)));
             }
         });
         return Optional.of(strictest.get(0)).filter(found -> found.count > 0);

@@ -1,29 +1,47 @@
 package io.sunder.extension.assess;
 
-import io.sunder.extension.assess.input.Configuration;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The remedies that were tried for the damage of a run, all together, and the run with them. */
-record Advice(FailureRun before, List<Remedy> remedies, FailureRun after) {
-
-    static Advice untried(FailureRun run) {
-        return new Advice(run, List.of(), run);
-    }
+/** The remedies that were tried for one harm of a run, all together, and the run with them. */
+record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun after) {
 
     /**
-     * Returns whether the loss, or else the lasting outage, is gone. A longer outage may be the price of losing
-     * nothing.
+     * Returns what is worth curing: the worst harm of each run that was not survived, and each lesser harm where it is
+     * greatest. Only an fsync for each write saves records from a power loss, and no run can measure its cost.
      */
+    static List<Advice> untried(List<FailureRun> rows) {
+        List<FailureRun> curable = rows.stream()
+                .filter(row -> !row.failure().has(Effect.POWER_LOSS))
+                .toList();
+        List<Advice> all = new ArrayList<>();
+        for (FailureRun row : curable) {
+            Harm.worstIn(row)
+                    .filter(Harm.SEVERE::contains)
+                    .ifPresent(harm -> all.add(new Advice(harm, row, List.of(), row)));
+        }
+        for (Harm harm : List.of(Harm.FAILED_SENDS, Harm.DISORDER)) {
+            curable.stream()
+                    .filter(harm::isIn)
+                    .max(Comparator.comparingLong(harm::amountIn))
+                    .ifPresent(row -> all.add(new Advice(harm, row, List.of(), row)));
+        }
+        return all;
+    }
+
+    /** Returns whether the harm is gone, and no worse one has come. A lesser one may be the price. */
     boolean cures() {
-        return before.lost() > 0
-                ? after.isSurvived()
-                : after.lost() == 0 && after.result().status() == Status.VALID && !after.hasLastingOutage();
+        boolean worse = Stream.of(Harm.values())
+                .anyMatch(other -> other.compareTo(harm) < 0 && other.isIn(after) && !other.isIn(before));
+        boolean lucky =
+                harm == Harm.LOSS && after.damage().filter(Damage::wasLucky).isPresent();
+        return after.result().status() == Status.VALID && !harm.isIn(after) && !worse && !lucky;
     }
 
     /** Returns the remedy to add next; empty if there is nothing left to cure, or to try. */
@@ -31,31 +49,36 @@ record Advice(FailureRun before, List<Remedy> remedies, FailureRun after) {
         if (cures() || after.damage().isEmpty()) {
             return Optional.empty();
         }
-        return before.lost() > 0 ? Remedy.againstLoss(after, remedies) : Remedy.againstOutage(after, remedies);
+        List<String> tried = remedies.stream().map(Remedy::text).toList();
+        return new Remedies(after)
+                .against(harm)
+                .filter(remedy -> !tried.contains(remedy.text()))
+                .findFirst();
     }
 
     Advice with(Remedy remedy, FailureRun run) {
         return new Advice(
-                before, Stream.concat(remedies.stream(), Stream.of(remedy)).toList(), run);
+                harm,
+                before,
+                Stream.concat(remedies.stream(), Stream.of(remedy)).toList(),
+                run);
     }
 
     /** Returns a text such as {@code acks=all (producer.properties:4)}. */
     String change() {
-        Configuration original = before.scenario().configuration();
-        Scenario from = original.scenario();
-        Scenario to = after.scenario().configuration().scenario();
-        List<String> parts = new ArrayList<>(
-                remedies.stream().map(remedy -> remedy.describe(original)).toList());
+        Scenario from = before.trial().configuration().scenario();
+        Scenario to = after.trial().configuration().scenario();
+        List<String> parts = new ArrayList<>(remedies.stream()
+                .map(remedy -> remedy.describe(before.trial().configuration()))
+                .toList());
         if (to.cluster().brokers() > from.cluster().brokers()) {
             parts.add(to.cluster().brokers() + " brokers");
         }
-        for (int i = 0; i < from.topics().size(); i++) {
-            TopicSpec changed = to.topics().get(i);
-            from.topics().get(i).config().keySet().stream()
-                    .filter(name -> !changed.config().containsKey(name))
-                    .sorted()
-                    .forEach(name -> parts.add("no " + name + " on the topic " + changed.name()));
-        }
         return String.join(", and ", parts);
+    }
+
+    /** Returns what makes the change on a running cluster, where editing the files would not. */
+    List<String> steps() {
+        return remedies.stream().flatMap(remedy -> remedy.steps().stream()).toList();
     }
 }

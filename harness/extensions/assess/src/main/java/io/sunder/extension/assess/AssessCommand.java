@@ -46,8 +46,8 @@ import picocli.CommandLine.Parameters;
             "  sunder assess kafka.yaml topics.yaml producer.properties",
             "  sunder assess compose.yaml --must-survive leader-crash,zone-failure",
             "",
-            "Exit code: 1 if a required failure lost acknowledged records, or Kafka broke a guarantee; else 255 after a",
-            "harness error; else 2 if a failure was not run or is unknown, or a required one may lose records; else 0."
+            "Exit code: 1 if a required failure was not survived, or Kafka broke a guarantee; else 255 after a harness",
+            "error; else 2 if a failure or a setting was not tested, or a required failure may lose records; else 0."
         })
 public final class AssessCommand implements Callable<Integer>, Subcommand {
 
@@ -63,7 +63,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
             paramLabel = "FAILURE",
             split = ",",
             description =
-                    "The failures that must not lose an acknowledged record (default: those of a single node or disk).")
+                    "The failures to survive without a loss or a lasting outage (default: those of one node or disk).")
     private List<String> required = new ArrayList<>();
 
     @Option(
@@ -106,7 +106,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
         Configuration configuration = ConfigurationFiles.read(files, target);
         Runtimes.all().forEach(ClusterRuntime::expectFewRuns);
         Map<String, Failure> failures = new LinkedHashMap<>();
-        Failure.standard().forEach(failure -> failures.put(failure.name(), failure));
+        Failure.bundled().forEach(failure -> failures.put(failure.name(), failure));
         ownFailures.stream().map(Failure::read).forEach(failure -> failures.put(failure.name(), failure));
         try (Console console = verbosity.open(json);
                 GracefulShutdown shutdown = new GracefulShutdown()) {

@@ -21,7 +21,7 @@ public final class AssessExtension implements InitCommand.Importer {
         StringBuilder text = new StringBuilder();
         read.notes().forEach(note -> text.append("# %s: %s\n".formatted(note.label(), note.text())));
         text.append("# Add the faults to test; 'sunder list faults' shows all kinds.\n");
-        if (read.ephemeral()) {
+        if (read.has(Configuration.Property.EPHEMERAL_BROKERS)) {
             text.append("# A scenario has no ephemeral storage, so use 'wipe' wherever a broker fails.\n");
         }
         return text + ScenarioWriter.text(read.scenario().withName(name));

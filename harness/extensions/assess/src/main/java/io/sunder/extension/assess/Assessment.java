@@ -25,14 +25,19 @@ import io.sunder.histories.history.Suggestion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 
 /** Tries each failure on a configuration, and then the remedies for what it has cost. Use an instance once. */
 public final class Assessment {
@@ -40,18 +45,21 @@ public final class Assessment {
     /**
      * How to assess.
      *
-     * @param required the names of the failures that must be survived; if empty, those that require durability
+     * @param required the names of the failures that must be survived; if empty, those that are required by default
      * @param runtime must name a runtime
      * @param directory receives the scenarios, the runs and the summaries, in place of those of an earlier assessment
      */
     public record Options(
             List<Failure> failures, Set<String> required, RuntimeChoice runtime, long seed, int jobs, Path directory) {}
 
+    private static final int MAX_NAME_LENGTH = 50;
+
     private final Configuration configuration;
     private final Options options;
     private final Console console;
     private final ParallelRunner runner;
-    private final Map<RunKey, Damage> damages = new ConcurrentHashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final Map<RunKey, Function<FailureScenario, Damage>> damages = new ConcurrentHashMap<>();
 
     /** Creates an assessment that prints each row when its run ends. {@link OngoingRuns#stop} interrupts it. */
     public Assessment(Configuration configuration, Options options, OngoingRuns runs, Console console) {
@@ -64,7 +72,8 @@ public final class Assessment {
                     RunResult run = runs.execute(planned.settings(), created);
                     damages.put(
                             planned.key(),
-                            Damage.of(run.verdict(), planned.settings().scenario()));
+                            failure -> Damage.of(
+                                    run.verdict(), failure, planned.settings().scenario()));
                     return RunSummary.of(
                             planned.key(), planned.settings().scenario().expected(), run);
                 },
@@ -77,16 +86,18 @@ public final class Assessment {
      * @throws UsageException if a required failure is unknown or does not apply, or if the directory is in use
      */
     public AssessmentReport run() throws InterruptedException {
-        Map<String, FailureScenario> applicable = new LinkedHashMap<>();
+        List<FailureScenario> applicable = new ArrayList<>();
         Map<String, String> notApplicable = new LinkedHashMap<>();
-        for (Failure failure : options.failures()) {
-            FailureScenario scenario = scenario(failure, configuration);
-            scenario.whyNotApplicable()
-                    .ifPresentOrElse(
-                            reason -> notApplicable.put(failure.name(), reason),
-                            () -> applicable.put(failure.name(), scenario));
-        }
-        Set<String> required = required(applicable, notApplicable);
+        options.failures().stream()
+                .flatMap(failure -> Trial.all(failure, configuration).stream())
+                .filter(trial -> trial.isCalledFor()
+                        || options.required().contains(trial.failure().name()))
+                .map(this::scenario)
+                .forEach(scenario -> scenario.whyNotApplicable()
+                        .ifPresentOrElse(
+                                reason -> notApplicable.put(scenario.trial().name(), reason),
+                                () -> applicable.add(scenario)));
+        options.required().forEach(name -> requireApplicable(name, applicable));
         DirectoryLock lock = DirectoryLock.acquire(options.directory());
         try (lock) {
             RunStore store = new RunStore(options.directory());
@@ -95,98 +106,99 @@ public final class Assessment {
             AssessmentFiles.delete(options.directory());
             options.runtime().orDefault().prepare(console);
 
-            AssessmentTable table = new AssessmentTable(options.failures());
-            console.print(table.heading());
-            List<FailureRun> rows = runAll(applicable, row -> console.print(table.row(row)));
-            AssessmentReport report =
-                    new AssessmentReport(configuration, options, required, rows, notApplicable, advise(rows));
+            List<FailureRun> rows = runAll(applicable, "", row -> console.print(AssessmentTable.progress(row)));
+            AssessmentReport report = new AssessmentReport(configuration, options, rows, notApplicable, advise(rows));
             store.unlink();
             AssessmentFiles.write(report);
             return report;
         }
     }
 
-    private Set<String> required(Map<String, FailureScenario> applicable, Map<String, String> notApplicable) {
-        for (String name : options.required()) {
-            if (notApplicable.containsKey(name)) {
-                throw new UsageException(
-                        "the required failure " + name + " does not apply: " + notApplicable.get(name));
-            } else if (!applicable.containsKey(name)) {
-                throw new UsageException(
-                        "unknown failure '" + name + "'; " + Suggestion.orAll(name, List.copyOf(applicable.keySet())));
-            }
+    private void requireApplicable(String name, List<FailureScenario> applicable) {
+        if (applicable.stream().anyMatch(each -> each.trial().failure().name().equals(name))) {
+            return;
         }
-        return options.required().isEmpty()
-                ? applicable.values().stream()
-                        .map(FailureScenario::failure)
-                        .filter(Failure::isRequiredByDefault)
-                        .map(Failure::name)
-                        .collect(Collectors.toSet())
-                : options.required();
+        List<String> known = options.failures().stream().map(Failure::name).toList();
+        throw new UsageException(options.failures().stream()
+                .filter(failure -> failure.name().equals(name))
+                .flatMap(failure -> scenario(Trial.all(failure, configuration).get(0)).whyNotApplicable().stream())
+                .findFirst()
+                .map(reason -> "the required failure " + name + " does not apply: " + reason)
+                .orElse("unknown failure '" + name + "'; " + Suggestion.orAll(name, known)));
     }
 
-    private FailureScenario scenario(Failure failure, Configuration tested) {
-        return new FailureScenario(
-                failure, tested, !options.runtime().orDefault().hasRealNodes());
+    private FailureScenario scenario(Trial trial) {
+        return new FailureScenario(trial, !options.runtime().orDefault().hasRealNodes());
     }
 
     private Path scenarioDirectory() {
         return options.directory().resolve("scenarios");
     }
 
-    /** Adds one remedy after another to each damaged run, until the damage is gone or no remedy is left. */
+    /** Adds one remedy after another to each harmed run, until the harm is gone or no remedy is left. */
     private List<Advice> advise(List<FailureRun> rows) throws InterruptedException {
-        Map<String, Advice> advice = new LinkedHashMap<>();
-        rows.forEach(row -> advice.put(row.failure().name(), Advice.untried(row)));
-        while (!runner.isStopped()) {
-            Map<String, FailureScenario> scenarios = new LinkedHashMap<>();
-            advice.forEach((name, sofar) -> sofar.nextRemedy()
-                    .map(remedy ->
-                            remedy.change().apply(sofar.after().scenario().configuration()))
-                    .ifPresent(changed -> scenarios.put(
-                            name + "-advice-" + (sofar.remedies().size() + 1),
-                            scenario(sofar.before().failure(), changed))));
-            if (scenarios.isEmpty()) {
+        List<Advice> advice = new ArrayList<>(Advice.untried(rows));
+        for (int round = 1; !runner.isStopped(); round++) {
+            Map<Integer, Remedy> next = new LinkedHashMap<>();
+            List<FailureScenario> scenarios = new ArrayList<>();
+            for (int i = 0; i < advice.size(); i++) {
+                Trial trial = advice.get(i).after().trial();
+                Optional<Remedy> remedy = advice.get(i).nextRemedy();
+                if (remedy.isPresent()) {
+                    next.put(i, remedy.get());
+                    scenarios.add(scenario(trial.on(remedy.get().change().apply(trial.configuration()))));
+                }
+            }
+            if (next.isEmpty()) {
                 break; // each round uses up a remedy
             }
             console.print("trying advice for "
-                    + String.join(
-                            ", ",
-                            scenarios.values().stream()
-                                    .map(each -> each.failure().name())
-                                    .toList()));
-            for (FailureRun run : runAll(scenarios, run -> {})) {
-                advice.computeIfPresent(
-                        run.failure().name(),
-                        (name, sofar) -> sofar.with(sofar.nextRemedy().orElseThrow(), run));
-            }
+                    + scenarios.stream()
+                            .map(each -> each.trial().name())
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
+            Iterator<FailureRun> runs =
+                    runAll(scenarios, "-advice-" + round, run -> {}).iterator();
+            next.forEach((i, remedy) -> advice.set(i, advice.get(i).with(remedy, runs.next())));
         }
-        return advice.values().stream()
-                .filter(tried -> !tried.remedies().isEmpty())
-                .toList();
+        return advice.stream().filter(tried -> !tried.remedies().isEmpty()).toList();
     }
 
-    /** Writes and runs scenarios by name, and returns a result for each, in their order. */
-    private List<FailureRun> runAll(Map<String, FailureScenario> scenarios, Consumer<FailureRun> listener)
+    /** Returns a name for a scenario and its file that no other run has, such as {@code zone-failure-east}. */
+    private String uniqueName(Trial trial, String suffix) {
+        String words = trial.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        String name = StringUtils.strip(StringUtils.truncate(words, MAX_NAME_LENGTH), "-") + suffix;
+        String unique = names.contains(name) ? name + "-" + names.size() : name;
+        names.add(unique);
+        return unique;
+    }
+
+    /** Writes and runs scenarios, and returns a result for each, in their order. */
+    private List<FailureRun> runAll(List<FailureScenario> scenarios, String suffix, Consumer<FailureRun> listener)
             throws InterruptedException {
         RunException.wrapIo(
                 scenarioDirectory() + " cannot be created", () -> Files.createDirectories(scenarioDirectory()));
         Map<String, FailureRun> runs = new LinkedHashMap<>();
         List<PlannedRun> plannedRuns = new ArrayList<>();
-        scenarios.forEach((name, scenario) -> {
+        for (FailureScenario scenario : scenarios) {
+            String name = uniqueName(scenario.trial(), suffix);
             Path file = scenarioDirectory().resolve(name + ".yaml");
             String text = scenario.text(name, options.seed());
             RunDirectory.write(file, text);
             String reason = "it was not run";
             try {
-                plannedRuns.add(plannedRun(file, text));
+                if (scenario.takesTooLong()) {
+                    reason = "the configured timeouts are too long to wait for; lower them";
+                } else {
+                    plannedRuns.add(plannedRun(file, text));
+                }
             } catch (ScenarioException e) {
                 reason = "it cannot be run here: " + e.getMessage();
             }
             RunSummary missing =
                     RunSummary.of(new RunKey(name, options.seed()), Status.UNKNOWN, Status.VALID, Map.of(), reason);
             runs.put(name, new FailureRun(scenario, file, missing, Optional.empty()));
-        });
+        }
         runner.runAll(plannedRuns, options.jobs(), new ResultListener() {
             @Override
             public void started(PlannedRun planned) {
@@ -202,9 +214,7 @@ public final class Assessment {
                                 failure.file(),
                                 result,
                                 Optional.ofNullable(damages.get(planned.key()))
-                                        .map(damage -> failure.scenario().sparesMetadata()
-                                                ? damage.permittingLoss()
-                                                : damage))));
+                                        .map(damage -> damage.apply(failure.scenario())))));
             }
         });
         return List.copyOf(runs.values());

@@ -62,10 +62,10 @@ final class AssessmentFiles {
         ArrayNode advice = root.putArray("advice");
         report.advice.forEach(tried -> putRun(advice.addObject(), tried.after())
                 .put("change", tried.change())
-                .put("cures", tried.cures()));
+                .put("cures", tried.cures())
+                .putPOJO("steps", tried.steps()));
         ArrayNode notes = root.putArray("notes");
-        report.configuration
-                .notes()
+        report.notes()
                 .forEach(note -> notes.addObject().put("kind", note.label()).put("text", note.text()));
         report.warnings()
                 .forEach(warning -> notes.addObject().put("kind", "warning").put("text", warning));
@@ -73,12 +73,19 @@ final class AssessmentFiles {
     }
 
     private static ObjectNode putRun(ObjectNode json, FailureRun run) {
-        json.put("name", run.failure().name())
-                .put("verdict", run.result().status().json());
+        json.put("name", run.name())
+                .put("failure", run.failure().name())
+                .put("topic", run.trial().topic().name());
+        run.trial().zone().ifPresent(zone -> json.put("zone", zone));
+        json.put("verdict", run.result().status().json());
         run.damage()
                 .ifPresent(damage -> json.put("lost", damage.lost())
                         .put("loss-permitted-but-not-shown", damage.wasLucky())
+                        .put("skipped", damage.skipped())
+                        .put("failed", damage.failed())
+                        .put("failed-but-written", damage.failedButWritten())
                         .put("duplicated", damage.duplicated())
+                        .put("reordered", damage.reordered())
                         .put("reads-went-back", damage.readsWentBack())
                         .put("write-outage-ms", damage.writeOutageMs())
                         .put("read-outage-ms", damage.readOutageMs())
@@ -103,7 +110,9 @@ final class AssessmentFiles {
                                 row.result().key(),
                                 status(report.result(row)),
                                 Status.VALID,
-                                row.lost() > 0 && report.isRequired(row) ? Map.of("lost-write", row.lost()) : Map.of(),
+                                Harm.LOSS.isIn(row) && report.isRequired(row)
+                                        ? Map.of("lost-write", Harm.LOSS.amountIn(row))
+                                        : Map.of(),
                                 row.problem().orElse(""))
                         .withSeconds(row.result().seconds())
                         .withRunPath(row.result().runPath()))
@@ -132,7 +141,9 @@ final class AssessmentFiles {
         model.put("headline", decision.sentence());
         model.put("tested", report.tested());
         model.put("warnings", report.warnings());
-        model.put("columns", AssessmentTable.COLUMNS);
+        model.put(
+                "columns",
+                columns(report).stream().map(column -> column.heading).toList());
         model.put(
                 "rows",
                 report.rows.stream()
@@ -140,7 +151,7 @@ final class AssessmentFiles {
                                 report,
                                 row,
                                 row.failure().written().about(),
-                                HtmlTemplates.tone(report.result(row), !row.isSurvived() || row.hasLastingOutage())))
+                                HtmlTemplates.tone(report.result(row), !row.isSurvived())))
                         .toList());
         model.put("footnotes", report.footnotes());
         model.put(
@@ -152,8 +163,15 @@ final class AssessmentFiles {
                                 (tried.cures() ? "With " : "Tried in vain: ") + tried.change(),
                                 tried.cures() ? "valid" : "unknown"))
                         .toList());
-        model.put("notes", report.configuration.notes());
+        model.put("steps", report.steps());
+        model.put("notes", report.notes());
         return HtmlTemplates.render("assessment", decision.firstLine(), model);
+    }
+
+    private static List<Column> columns(AssessmentReport report) {
+        return Column.of(
+                Stream.concat(report.rows.stream(), report.advice.stream().map(Advice::after))
+                        .toList());
     }
 
     private static Map<String, Object> row(AssessmentReport report, FailureRun run, String about, String tone) {
@@ -161,11 +179,12 @@ final class AssessmentFiles {
                 .files(run.result()).stream().limit(1).map(file -> FileLink.to(Path.of(file), "report"));
         FileLink scenario = FileLink.to(report.options.directory().relativize(run.file()), "scenario");
         return Map.of(
-                "name", run.failure().name(),
+                "name", run.name(),
                 "about", about,
                 "tone", tone,
                 "required", report.isRequired(run),
-                "cells", AssessmentTable.cells(run),
+                "cells",
+                        columns(report).stream().map(column -> column.cell(run)).toList(),
                 "files", Stream.concat(runReport, Stream.of(scenario)).toList());
     }
 }

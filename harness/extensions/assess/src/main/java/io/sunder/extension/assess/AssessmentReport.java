@@ -4,53 +4,60 @@ import static io.sunder.histories.verdict.GuaranteeText.counted;
 
 import io.sunder.extension.assess.Assessment.Options;
 import io.sunder.extension.assess.input.Configuration;
+import io.sunder.extension.assess.input.Configuration.Property;
+import io.sunder.extension.assess.input.Note;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.TestedSummary;
 import io.sunder.harness.decision.Decision;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.decision.Result;
-import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
+import io.sunder.histories.history.event.FaultEffects.Effect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** The answer of an {@link Assessment}. The terminal, the JSON, the HTML page and JUnit all show its sentences. */
 public final class AssessmentReport {
+
+    private static final int MAX_HARMS_IN_FIRST_LINE = 3;
+    private static final String FSYNC =
+            "Kafka relies on replicas, not on fsync; log.flush.interval.messages=1 would keep"
+                    + " records that every replica has, at a cost in latency and throughput that was not measured";
 
     final Configuration configuration;
     final Options options;
     final List<FailureRun> rows;
     final Map<String, String> notApplicable;
     final List<Advice> advice;
-    private final Set<String> required;
 
     AssessmentReport(
             Configuration configuration,
             Options options,
-            Set<String> required,
             List<FailureRun> rows,
             Map<String, String> notApplicable,
             List<Advice> advice) {
         this.configuration = configuration;
         this.options = options;
-        this.required = required;
         this.rows = rows;
         this.notApplicable = notApplicable;
         this.advice = advice;
     }
 
     boolean isRequired(FailureRun row) {
-        return required.contains(row.failure().name());
+        return options.required().isEmpty()
+                ? row.trial().isRequiredByDefault()
+                : options.required().contains(row.failure().name());
     }
 
     Result result(FailureRun row) {
@@ -60,19 +67,59 @@ public final class AssessmentReport {
     /** Returns the result and the first line. */
     public Decision decision() {
         List<Item> items = new ArrayList<>();
-        rows.forEach(row -> items.addAll(row.items(isRequired(row))));
-        long tried = rows.stream().filter(this::isRequired).count();
+        List<String> untested = configuration.notes().stream()
+                .filter(note -> note.kind() == Note.Kind.UNTESTED)
+                .map(note -> StringUtils.substringBefore(note.text(), ";"))
+                .toList();
+        untested.forEach(what -> items.add(new Item.Untested("not assessed: " + what)));
+        // A loss comes before an outage, also if a later failure has it.
+        rows.stream()
+                .sorted(Comparator.comparing(row -> Harm.worstIn(row).orElse(Harm.DISORDER)))
+                .forEach(row -> items.addAll(row.items(isRequired(row))));
+        long required = rows.stream().filter(this::isRequired).count();
+        String survived = counted(required, "required failure") + " survived";
         items.add(
-                tried == 0
+                required == 0
                         ? new Item.Untested("no required failure applies")
-                        : new Item.Check("no required failure lost an acknowledged record", tried, 0));
-        return Decision.of(items);
+                        : new Item.Check(survived, required, 0));
+
+        Decision decision = Decision.of(items);
+        boolean passed = decision.result() == Result.PASSED;
+        List<String> harms = passed ? acceptedHarms() : List.of();
+        List<String> clauses = new ArrayList<>();
+        clauses.add((passed ? survived : decision.sentence())
+                + (harms.isEmpty() ? "" : ", but " + String.join(", and ", harms)));
+        if (!untested.isEmpty() && decision.result() != Result.UNKNOWN) {
+            clauses.add("not assessed: " + untested.get(0));
+        }
+        if (configuration.has(Property.DEFAULT_CLIENT)) {
+            clauses.add("Kafka's default client was assumed");
+        }
+        return new Decision(
+                decision.result(),
+                decision.label(),
+                String.join("; ", clauses),
+                decision.damaged() || !harms.isEmpty());
+    }
+
+    /** Describes each kind of harm where it is greatest. Every cluster loses records with its power, so that is last. */
+    private List<String> acceptedHarms() {
+        return Stream.of(Harm.values())
+                .flatMap(harm -> rows.stream()
+                        .filter(harm::isIn)
+                        .max(Comparator.<FailureRun, Boolean>comparing(
+                                        row -> !row.failure().has(Effect.POWER_LOSS))
+                                .thenComparingLong(harm::amountIn))
+                        .map(harm::describe)
+                        .stream())
+                .limit(MAX_HARMS_IN_FIRST_LINE)
+                .toList();
     }
 
     /** Describes the cluster, with the settings that were in effect. */
     String tested() {
         Scenario scenario = configuration.scenario();
-        long zones = Racks.of(scenario).stream().distinct().count();
+        long zones = new Zones(configuration).withBrokers();
         List<String> parts = new ArrayList<>(List.of(
                 scenario.target() + " "
                         + options.runtime()
@@ -82,21 +129,36 @@ public final class AssessmentReport {
                 counted(scenario.cluster().brokers(), "broker") + (zones > 1 ? " in " + zones + " zones" : "") + ", "
                         + counted(
                                 scenario.cluster().controllers(),
-                                FailureScenario.isCombined(scenario) ? "combined controller" : "controller")));
-        rows.stream()
-                .flatMap(row -> row.damage().stream())
+                                new Settings(scenario).isCombined() ? "combined controller" : "controller")));
+        Map<String, Contract> contracts = contracts();
+        contracts.forEach((name, topic) -> parts.add(name + ": " + counted(topic.replicationFactor(), "replica")
+                + ", min.insync.replicas=" + topic.minInsyncReplicas()
+                + (topic.uncleanLeaderElection() ? ", unclean elections" : "")));
+        contracts.values().stream()
                 .findFirst()
-                .map(Damage::contracts)
-                .ifPresent(contracts -> {
-                    for (int i = 0; i < contracts.size(); i++) {
-                        Contract topic = contracts.get(i);
-                        parts.add(scenario.topics().get(i).name() + ": " + counted(topic.replicationFactor(), "replica")
-                                + ", min.insync.replicas=" + topic.minInsyncReplicas()
-                                + (topic.uncleanLeaderElection() ? ", unclean elections" : ""));
-                    }
-                    parts.add("acks=" + contracts.get(0).acks().json());
-                });
+                .ifPresent(topic -> parts.add("acks=" + topic.acks().json()));
         return String.join("; ", parts);
+    }
+
+    private Map<String, Contract> contracts() {
+        Map<String, Contract> byTopic = new LinkedHashMap<>();
+        rows.forEach(row -> row.damage()
+                .ifPresent(damage -> byTopic.putIfAbsent(row.trial().topic().name(), damage.contract())));
+        return byTopic;
+    }
+
+    /** Returns how the test differs from the files. No file shows which features a running cluster has. */
+    List<Note> notes() {
+        Stream<Note> features = contracts().values().stream()
+                .limit(1)
+                .map(topic -> topic.eligibleLeaderReplicas()
+                        ? "eligible leader replicas are on, as in a new cluster; in an upgraded one, look for"
+                                + " eligible.leader.replicas.version in 'kafka-features.sh describe'"
+                        : "eligible leader replicas are off, as in a new cluster of this release and metadata version")
+                .map(text -> new Note(Note.Kind.ASSUMED, text));
+        return Stream.concat(features, configuration.notes().stream())
+                .sorted(Comparator.comparing(Note::kind))
+                .toList();
     }
 
     /**
@@ -109,17 +171,18 @@ public final class AssessmentReport {
             Stream.of(
                             row.problem().filter(any -> row.result().status() != Status.VALID).stream(),
                             Stream.of("a lasting outage").filter(any -> row.hasLastingOutage()),
+                            Stream.of(FSYNC).filter(any -> row.failure().has(Effect.POWER_LOSS) && Harm.LOSS.isIn(row)),
                             row.scenario().remarks().stream())
                     .flatMap(Function.identity())
                     .forEach(text -> namesByText
                             .computeIfAbsent(text, unused -> new ArrayList<>())
-                            .add(row.failure().name()));
+                            .add(row.name()));
         }
         notApplicable.forEach((name, reason) -> namesByText
                 .computeIfAbsent("not applicable, since " + reason, unused -> new ArrayList<>())
                 .add(name));
         List<String> lines = new ArrayList<>();
-        if (rows.stream().anyMatch(row -> AssessmentTable.cells(row).get(0).endsWith("*"))) {
+        if (rows.stream().anyMatch(row -> Column.LOST.cell(row).endsWith("*"))) {
             lines.add("* the settings permit a loss, which this run did not show");
         }
         namesByText.forEach((text, names) -> lines.add(String.join(", ", names) + ": " + text));
@@ -137,10 +200,24 @@ public final class AssessmentReport {
     /** Returns one sentence for each change that has cured something, with its price. */
     List<String> cures() {
         return sentences(Advice::cures, same -> {
-            boolean loss = same.stream().anyMatch(each -> each.before().lost() > 0);
-            return (loss ? "nothing lost; " : "") + "writes stop for " + longest(same, Damage::writeOutageMs)
-                    + ", reads for " + longest(same, Damage::readOutageMs);
+            String cured = same.stream()
+                    .map(Advice::harm)
+                    .distinct()
+                    .sorted()
+                    .map(harm -> harm.cured)
+                    .collect(Collectors.joining(", "));
+            return cured + "; writes stop for " + longest(same, Damage::writeOutageMs) + ", reads for "
+                    + longest(same, Damage::readOutageMs);
         });
+    }
+
+    /** Returns what makes the cures on a running cluster, where editing the files would not. */
+    List<String> steps() {
+        return advice.stream()
+                .filter(Advice::cures)
+                .flatMap(cure -> cure.steps().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns one sentence for each change that was tried in vain. */
@@ -148,7 +225,9 @@ public final class AssessmentReport {
         return sentences(
                 tried -> !tried.cures(),
                 same -> same.stream()
-                        .map(each -> each.after().problem().orElse("the outage remains"))
+                        .map(each -> each.after()
+                                .problem()
+                                .orElseGet(() -> each.harm().describe(each.after())))
                         .findFirst()
                         .orElseThrow());
     }
@@ -159,10 +238,12 @@ public final class AssessmentReport {
                 .collect(Collectors.groupingBy(Advice::change, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(same -> same.stream()
-                                .map(each -> each.before().failure().name())
-                                .collect(Collectors.joining(", ")) + " with "
-                        + same.get(0).change() + ": " + result.apply(same))
+                .map(same ->
+                        same.stream()
+                                        .map(each -> each.before().name())
+                                        .distinct()
+                                        .collect(Collectors.joining(", ")) + " with "
+                                + same.get(0).change() + ": " + result.apply(same))
                 .toList();
     }
 
@@ -172,24 +253,24 @@ public final class AssessmentReport {
                 .mapToLong(outageMs)
                 .max()
                 .orElse(0);
-        return (same.size() > 1 && ms > 0 ? "up to " : "") + AssessmentTable.seconds(ms);
+        return (same.size() > 1 && ms > 0 ? "up to " : "") + Column.seconds(ms);
     }
 
     /** Returns the lines for a terminal that follow the first. None is wrapped. */
     public List<String> lines() {
-        AssessmentTable table = new AssessmentTable(options.failures());
         List<String> lines = new ArrayList<>(List.of("tested    " + tested()));
         warnings().forEach(warning -> lines.add("warning   " + warning));
         lines.add("");
-        lines.add(table.heading());
-        rows.forEach(row -> lines.add(table.row(row)));
+        lines.addAll(AssessmentTable.lines(rows));
         footnotes().forEach(footnote -> lines.add("  " + footnote));
         lines.add("");
         cures().forEach(cure -> lines.add("advice    " + cure));
+        if (!steps().isEmpty()) {
+            lines.add("          on a running cluster, editing the files is not enough:");
+            steps().forEach(step -> lines.add("            " + step));
+        }
         attempts().forEach(attempt -> lines.add("in vain   " + attempt));
-        configuration
-                .notes()
-                .forEach(note -> lines.add(String.format(Locale.ROOT, "%-9s %s", note.label(), note.text())));
+        notes().forEach(note -> lines.add(String.format(Locale.ROOT, "%-9s %s", note.label(), note.text())));
         return lines;
     }
 

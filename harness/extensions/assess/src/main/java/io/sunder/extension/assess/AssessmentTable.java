@@ -1,59 +1,47 @@
 package io.sunder.extension.assess;
 
-import io.sunder.harness.campaign.runs.RunSummary.Status;
-import java.util.List;
-import java.util.Locale;
+import static org.apache.commons.lang3.StringUtils.leftPad;
+import static org.apache.commons.lang3.StringUtils.rightPad;
 
-/** Formats the rows of an assessment for a terminal. Its columns are known before the first run has ended. */
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Formats the rows of an assessment for a terminal. */
 final class AssessmentTable {
 
-    static final List<String> COLUMNS = List.of("lost", "duplicated", "reads went back", "no writes", "no reads");
+    private static final String FIRST_HEADING = "failure";
+    private static final int MIN_COLUMN_WIDTH = 7;
 
-    private final String format;
+    private AssessmentTable() {}
 
-    AssessmentTable(List<Failure> failures) {
-        int width = failures.stream()
-                .mapToInt(failure -> failure.name().length())
-                .max()
-                .orElse(1);
-        this.format = "  %-" + width + "s %7s %10s  %-15s %9s %9s";
+    /** Returns the heading and the rows. */
+    static List<String> lines(List<FailureRun> rows) {
+        List<Column> columns = Column.of(rows);
+        int width = rows.stream().mapToInt(row -> row.name().length()).reduce(FIRST_HEADING.length(), Math::max);
+        List<String> lines = new ArrayList<>();
+        lines.add(line(rightPad(FIRST_HEADING, width), columns, column -> column.heading));
+        rows.forEach(row -> lines.add(line(rightPad(row.name(), width), columns, column -> column.cell(row))));
+        return lines;
     }
 
-    String heading() {
-        return line("failure", COLUMNS);
+    private static String line(String name, List<Column> columns, Function<Column, String> cells) {
+        StringBuilder line = new StringBuilder("  " + name);
+        for (Column column : columns) {
+            // The mark of a number stands behind its column.
+            String cell = cells.apply(column);
+            int width = Math.max(MIN_COLUMN_WIDTH, column.heading.length()) + 2;
+            line.append(leftPad(cell.matches(".+[*?]") ? cell : cell + " ", width));
+        }
+        return line.toString().stripTrailing();
     }
 
-    String row(FailureRun run) {
-        return line(run.failure().name(), cells(run));
-    }
-
-    private String line(String name, List<String> cells) {
-        // The mark of a number stands behind its column.
-        String lost = cells.get(0).matches(".*[*?]") ? cells.get(0) : cells.get(0) + " ";
-        return String.format(Locale.ROOT, format, name, lost, cells.get(1), cells.get(2), cells.get(3), cells.get(4));
-    }
-
-    /**
-     * Returns a cell for each of the {@link #COLUMNS}. A star marks a permitted loss, and a question mark an unknown
-     * verdict.
-     */
-    static List<String> cells(FailureRun run) {
-        return run.damage()
-                .map(damage -> List.of(
-                        number(damage.lost())
-                                + (run.result().status() == Status.UNKNOWN ? "?" : damage.wasLucky() ? "*" : ""),
-                        number(damage.duplicated()),
-                        damage.readsWentBack() ? "yes" : "no",
-                        seconds(damage.writeOutageMs()),
-                        seconds(damage.readOutageMs())))
-                .orElse(List.of("?", "?", "?", "?", "?"));
-    }
-
-    private static String number(long count) {
-        return String.format(Locale.ROOT, "%,d", count);
-    }
-
-    static String seconds(long ms) {
-        return String.format(Locale.ROOT, ms == 0 || ms >= 9_950 ? "%.0f s" : "%.1f s", ms / 1e3);
+    /** Returns one row in words, for the time in which the table's columns are not known yet. */
+    static String progress(FailureRun run) {
+        return run.name() + ": "
+                + Column.of(List.of(run)).stream()
+                        .map(column -> column.heading + " " + column.cell(run))
+                        .collect(Collectors.joining(", "));
     }
 }

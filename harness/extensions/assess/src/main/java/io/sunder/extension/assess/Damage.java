@@ -6,59 +6,78 @@ import io.sunder.histories.history.Contract.Acks;
 import io.sunder.histories.history.Guarantee;
 import io.sunder.histories.history.event.FaultEffects.Effect;
 import io.sunder.histories.verdict.AnomalyKind;
+import io.sunder.histories.verdict.AnomalySelector;
 import io.sunder.histories.verdict.FaultImpact;
 import io.sunder.histories.verdict.FaultImpact.Downtime;
 import io.sunder.histories.verdict.Findings;
 import io.sunder.histories.verdict.Verdict;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * What one failure has cost.
  *
  * @param lost the number of acknowledged records that were lost
+ * @param skipped the number of records that the group passed although none of its members had received them
+ * @param failed the number of sends that failed, or whose outcome the producer did not learn
+ * @param failedButWritten how many of those are in the log nevertheless
  * @param duplicated the number of records that were written more than once
+ * @param reordered the number of records that are in the log before the one that their producer had sent just before
  * @param writeOutageMs the longest time in which a partition acknowledged no send
  * @param readOutageMs the longest time for which the consumer waited for an acknowledged record
  * @param lossPermitted whether the settings permit this failure to lose records
- * @param contracts the effective settings of each topic
+ * @param contract the effective settings of the topic
  */
 record Damage(
         long lost,
+        long skipped,
+        long failed,
+        long failedButWritten,
         long duplicated,
+        long reordered,
         boolean readsWentBack,
         long writeOutageMs,
         long readOutageMs,
         boolean lossPermitted,
-        List<Contract> contracts) {
+        Contract contract) {
 
-    /** Returns a copy in which a loss is permitted, for a reason that the verdict cannot show. */
-    Damage permittingLoss() {
-        return new Damage(lost, duplicated, readsWentBack, writeOutageMs, readOutageMs, true, contracts);
-    }
-
-    /** Reads a verdict on a scenario. */
-    static Damage of(Verdict verdict, Scenario scenario) {
-        List<Contract> contracts = scenario.topics().stream()
-                .map(topic -> verdict.contract(topic.name() + "-0"))
-                .toList();
-        long writeOutageMs = longest(verdict, FaultImpact::writeOutage);
+    /** Reads the verdict on a failure's scenario, which has been parsed again from its text. */
+    static Damage of(Verdict verdict, FailureScenario failure, Scenario scenario) {
+        Contract contract = verdict.contract(failure.trial().topic().name() + "-0");
         boolean losesData =
                 scenario.faults().stream().anyMatch(spec -> spec.effects().include(Effect.DATA_LOSS));
         boolean hitsBroker = scenario.faults().stream()
                 .flatMap(spec -> spec.fault().selectors().stream())
-                .anyMatch(node -> !node.isController() || FailureScenario.isCombined(scenario));
+                .anyMatch(node -> !node.isController() || new Settings(scenario).isCombined());
         return new Damage(
                 verdict.guarantees().records().lost(),
-                verdict.breaches(AnomalyKind.DUPLICATE).stream()
-                        .mapToLong(Findings::count)
-                        .sum(),
+                skipped(verdict),
+                verdict.impacts().stream().mapToLong(FaultImpact::failedSends).sum(),
+                verdict.impacts().stream().mapToLong(FaultImpact::writtenAnyway).sum(),
+                count(verdict, AnomalyKind.DUPLICATE),
+                count(verdict, new AnomalySelector.OfGuarantee(Guarantee.ORDER)),
                 verdict.guarantees().of(Guarantee.MONOTONIC_READS).isBroken(),
-                writeOutageMs,
+                longest(verdict, FaultImpact::writeOutage),
                 longest(verdict, FaultImpact::readOutage),
-                hitsBroker && contracts.stream().anyMatch(contract -> permitsLoss(contract, losesData)),
-                contracts);
+                failure.sparesMetadata() || (hitsBroker && permitsLoss(contract, losesData)),
+                contract);
+    }
+
+    private static long count(Verdict verdict, AnomalySelector anomalies) {
+        return verdict.breaches(anomalies).stream().mapToLong(Findings::count).sum();
+    }
+
+    /** Several findings may show the same skip. Without transactions, each offset has a record. */
+    private static long skipped(Verdict verdict) {
+        return verdict.breaches(AnomalyKind.GROUP_SKIP).stream()
+                .flatMap(found -> found.extents().stream())
+                .flatMap(extent -> extent.offsets().stream()
+                        .flatMap(range -> LongStream.rangeClosed(range.first(), range.last())
+                                .mapToObj(offset -> Map.entry(extent.partition(), offset))))
+                .distinct()
+                .count();
     }
 
     /** Any broker may lead some partition. Other permitted losses need no luck, so the run shows them. */

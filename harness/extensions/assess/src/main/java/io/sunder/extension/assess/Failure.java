@@ -27,8 +27,10 @@ import java.util.stream.Stream;
 /**
  * A failure that is tried on a configuration. It is written as an ordinary scenario, of which the faults and the time
  * limits count. {@link FailureScenario} moves them to the user's cluster.
+ *
+ * @param standard whether it is bundled with Sunder, and so written for Kafka's default timeouts
  */
-public record Failure(Scenario written) {
+public record Failure(Scenario written, boolean standard) {
 
     private static final List<String> STANDARD = List.of(
             "leader-crash",
@@ -38,6 +40,11 @@ public record Failure(Scenario written) {
             "disk-full",
             "controller-crash",
             "coordinator-crash",
+            Weakness.FEW_OFFSET_REPLICAS.failure,
+            Weakness.TRANSACTIONS.failure,
+            Weakness.AUTO_COMMIT.failure,
+            Weakness.UNCLEAN_ELECTIONS.failure,
+            Weakness.NO_IDEMPOTENCE.failure,
             "slow-followers-crash",
             "cut-followers-crash",
             "cut-followers-disk-lost",
@@ -67,9 +74,9 @@ public record Failure(Scenario written) {
     private static final Requirements DURABILITY = Requirements.parse(List.of(Guarantee.DURABILITY.json()));
 
     /** Returns the failures that are bundled with Sunder, those of a single node or disk first. */
-    public static List<Failure> standard() {
+    public static List<Failure> bundled() {
         return STANDARD.stream()
-                .map(name -> new Failure(parse(name, resource(name))))
+                .map(name -> new Failure(ScenarioFile.parse(name, resource(name)), true))
                 .toList();
     }
 
@@ -127,9 +134,9 @@ public record Failure(Scenario written) {
                     file.toString(),
                     "an assessment runs no command or program; remove those\n" + Privilege.describe(privileges));
         }
-        boolean replacesRequired = standard().stream()
+        boolean replacesRequired = bundled().stream()
                 .anyMatch(other -> other.name().equals(scenario.name()) && other.isRequiredByDefault());
-        return new Failure(replacesRequired ? scenario.requiring(DURABILITY) : scenario);
+        return new Failure(replacesRequired ? scenario.requiring(DURABILITY) : scenario, false);
     }
 
     public String name() {
@@ -146,11 +153,29 @@ public record Failure(Scenario written) {
         return written.limits().maxUnavailable();
     }
 
+    /** Returns the weakness at which a standard failure aims. Such a failure brings its own topics and clients. */
+    Optional<Weakness> aim() {
+        return Stream.of(Weakness.values()).filter(this::aimsAt).findFirst();
+    }
+
+    boolean aimsAt(Weakness weakness) {
+        return standard && weakness.failure.equals(name());
+    }
+
+    /** Returns whether it hits the replicas of a topic, and not only a controller, a coordinator or a client. */
+    boolean concernsTopics() {
+        return selectors().anyMatch(node -> !node.isController() && !(node instanceof Selector.ByCoordinator));
+    }
+
+    boolean failsZone() {
+        return selectors().anyMatch(Selector.ByRack.class::isInstance);
+    }
+
     boolean has(Effect effect) {
         return written.faults().stream().anyMatch(spec -> spec.effects().include(effect));
     }
 
-    Stream<Selector> selectors() {
+    private Stream<Selector> selectors() {
         return written.faults().stream().map(FaultSpec::fault).flatMap(fault -> fault.selectors().stream());
     }
 }

@@ -1,7 +1,5 @@
 package io.sunder.extension.assess;
 
-import static io.sunder.histories.verdict.GuaranteeText.counted;
-
 import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.campaign.runs.RunSummary.Status;
@@ -21,12 +19,16 @@ import java.util.Optional;
  */
 record FailureRun(FailureScenario scenario, Path file, RunSummary result, Optional<Damage> damage) {
 
-    Failure failure() {
-        return scenario.failure();
+    Trial trial() {
+        return scenario.trial();
     }
 
-    long lost() {
-        return damage.map(Damage::lost).orElse(0L);
+    Failure failure() {
+        return trial().failure();
+    }
+
+    String name() {
+        return trial().name();
     }
 
     /** Returns whether writes stopped for longer than they do in a well-configured cluster. */
@@ -40,27 +42,26 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
     }
 
     private boolean isLasting(long ms) {
-        return failure().usualOutage().filter(usual -> ms > usual.toMillis()).isPresent();
+        return scenario.usualOutage().filter(usual -> ms > usual.toMillis()).isPresent();
     }
 
     /**
-     * Returns what was asked of this failure. Any failure must have been tried. One that is not required may lose what
-     * the settings allow, and may show a known bug of Kafka. A required one must not lose records, or be able to.
+     * Returns what was asked of this failure. Any failure must have been tried. One that is not required may cost what
+     * the settings allow, and may show a known bug of Kafka. A required one must do no {@linkplain Harm#SEVERE severe
+     * harm}, and must not be able to lose records.
      */
     List<Item> items(boolean required) {
-        String name = failure().name();
+        Optional<Harm> severe = Harm.worstIn(this).filter(Harm.SEVERE::contains);
         if (damage.isEmpty()) {
-            return List.of(result.hasVerdict() ? new Item.Untested(name + " was not run") : result.item());
+            return List.of(result.hasVerdict() ? new Item.Untested(name() + " was not run") : result.item());
         } else if (!required) {
             return List.of(result.against(Baseline.kafka()).item());
-        } else if (lost() > 0) {
-            return List.of(
-                    new Item.Check(name + " lost " + counted(lost(), "acknowledged record"), lost(), lost()),
-                    result.item());
+        } else if (severe.isPresent()) {
+            return List.of(new Item.Check(severe.get().describe(this), 1, 1), result.item());
         } else if (damage.get().wasLucky()) {
             return List.of(
                     result.item(),
-                    new Item.Untested("the settings permit a loss in " + name + ", which this run did not show"));
+                    new Item.Untested("the settings permit a loss in " + name() + ", which this run did not show"));
         }
         return List.of(result.item());
     }
@@ -74,11 +75,10 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
     Optional<String> problem() {
         if (isSurvived()) {
             return Optional.empty();
+        } else if (result.status() != Status.VALID || Harm.LOSS.isIn(this)) {
+            return Optional.of(result.headline() + knownBugs());
         }
-        return Optional.of(
-                lost() == 0 && result.status() == Status.VALID
-                        ? "the settings permit a loss, which this run did not show"
-                        : result.headline() + knownBugs());
+        return Optional.of(Decision.of(items(true)).sentence());
     }
 
     private String knownBugs() {

@@ -17,16 +17,15 @@ import io.sunder.harness.fault.nemesis.FaultSpec;
 import io.sunder.harness.fault.node.KillFault;
 import io.sunder.harness.fault.node.RollingFault;
 import io.sunder.harness.fault.node.StopFault;
-import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.Requirements;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.workload.GroupWorkload;
 import io.sunder.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,35 +36,57 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Moves the faults of a {@link Failure} to the cluster of a {@link Configuration}. */
+/** Moves the faults of a {@link Trial} to its cluster. */
 final class FailureScenario {
 
     /** A replaced broker is down for longer than its session lasts by default, and then gets as long to catch up. */
     private static final Duration REPLACEMENT_TIME = Duration.ofSeconds(12);
 
+    /** The longest time that a fault is extended, for a configuration with long timeouts. */
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(15);
+
+    private final Trial trial;
     private final Failure failure;
     private final Configuration configuration;
     private final boolean simulated;
+    private final Timeouts timeouts;
     private final Scenario base;
 
-    /** The topic with the most replicas. The roles of the failure refer to its first partition. */
+    /** The topic with its replicas. The roles of the failure refer to its first partition. */
     private final TopicSpec subject;
 
-    FailureScenario(Failure failure, Configuration configuration, boolean simulated) {
-        this.failure = failure;
-        this.configuration = configuration;
+    FailureScenario(Trial trial, boolean simulated) {
+        this.trial = trial;
+        this.failure = trial.failure();
+        this.configuration = trial.configuration();
         this.simulated = simulated;
+        this.timeouts = failure.standard() ? Timeouts.of(new Settings(configuration.scenario())) : Timeouts.DEFAULT;
+        Scenario cluster = separatesControllers() ? separated(configuration.scenario()) : configuration.scenario();
         this.base = Placement.assign(
-                separatesControllers() ? separated(configuration.scenario()) : configuration.scenario());
-        this.subject = Collections.max(base.topics(), Comparator.comparing(TopicSpec::replicationFactor));
+                failure.aim().isPresent() ? AimedClients.add(trial, cluster) : cluster,
+                trial.zone().map(new Zones(configuration)::brokersIn).orElse(List.of()));
+        this.subject = base.topics().get(base.topics().size() - 1);
     }
 
-    Failure failure() {
-        return failure;
+    Trial trial() {
+        return trial;
     }
 
-    Configuration configuration() {
-        return configuration;
+    /** Returns the outage after which a cluster with these timeouts serves again, unless it has to wait for the heal. */
+    Optional<Duration> usualOutage() {
+        return failure.usualOutage().map(timeouts.failover()::plus);
+    }
+
+    /** Returns whether the configuration's timeouts are so long that the failure cannot wait for them. */
+    boolean takesTooLong() {
+        return extension().compareTo(MAX_EXTENSION) > 0;
+    }
+
+    private Duration extension() {
+        return failure.written().faults().stream()
+                .map(timeouts::extension)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** Returns why the configuration cannot have this failure, if it cannot. */
@@ -74,14 +95,19 @@ final class FailureScenario {
                 .filter(spec -> !spec.optional())
                 .flatMap(spec -> spec.fault().selectors().stream())
                 .toList();
-        if (subject.replicationFactor() == 1 && needed.stream().anyMatch(Selector::isFollower)) {
+        if (subject.replicationFactor() == 1
+                && (needed.stream().anyMatch(Selector::isFollower) || failure.aimsAt(Weakness.UNCLEAN_ELECTIONS))) {
             return Optional.of("no partition has a follower");
-        } else if (zones() < 2 && needed.stream().anyMatch(Selector.ByRack.class::isInstance)) {
-            return Optional.of("the brokers are not in several racks");
+        } else if (failure.failsZone() && trial.zone().isEmpty()) {
+            return Optional.of("the files do not put the nodes into several zones");
         } else if (base.workload().kind().coordinatorTopics().isEmpty()
                 && needed.stream().anyMatch(Selector.ByCoordinator.class::isInstance)) {
             return Optional.of("the workload has no consumer group");
-        } else if (base.cluster().brokers() == 1 && isCombined(base) && !terminatesNodes() && !fillsDisk()) {
+        } else if (base.cluster().brokers() == 1
+                && isCombined(base)
+                && failure.aim().isEmpty()
+                && !terminatesNodes()
+                && !fillsDisk()) {
             return Optional.of("a single node has no link to another");
         }
         return Optional.empty();
@@ -108,8 +134,10 @@ final class FailureScenario {
         } else if (stopsEphemeralQuorum()) {
             remarks.add(
                     "the run spares the controllers' disks; with their ephemeral storage, all topics would be lost");
-        } else if (separatesControllers()) {
+        } else if (emptiesVoter()) {
             remarks.add("the controllers have their own processes and keep their disks, as a voter must");
+        } else if (separatesControllers()) {
+            remarks.add("the controllers have their own processes, so that they can elect a leader");
         }
         if (!simulated && failure.written().needsSimulation()) {
             remarks.add("outside a simulation, a power loss removes all records after the last checkpoint");
@@ -119,7 +147,7 @@ final class FailureScenario {
 
     /** Returns whether a broker loses its disk only because its storage is ephemeral. */
     boolean losesEphemeralDisk() {
-        return configuration.ephemeral()
+        return configuration.has(Configuration.Property.EPHEMERAL_BROKERS)
                 && failure.written().faults().stream().map(FaultSpec::fault).anyMatch(FailureScenario::replacesBroker);
     }
 
@@ -133,7 +161,7 @@ final class FailureScenario {
      * Returns whether the run keeps a metadata log that the failure would destroy, and that no quorum could restore.
      */
     boolean sparesOnlyMetadataLog() {
-        return separatesControllers() && base.cluster().controllers() < 3;
+        return emptiesVoter() && base.cluster().controllers() < Settings.SOUND_COUNT;
     }
 
     /** Returns whether the failure would lose the cluster's metadata, which the run keeps. */
@@ -149,19 +177,23 @@ final class FailureScenario {
                 .filter(Selector::isController)
                 .distinct()
                 .count();
-        return configuration.ephemeralControllers()
+        return configuration.has(Configuration.Property.EPHEMERAL_CONTROLLERS)
                 && 2 * stopped > base.cluster().controllers();
     }
 
     private boolean separatesControllers() {
+        return emptiesVoter() || (isCombined(configuration.scenario()) && failure.aimsAt(Weakness.UNCLEAN_ELECTIONS));
+    }
+
+    private boolean emptiesVoter() {
         return isCombined(configuration.scenario())
                 && (losesEphemeralDisk()
                         || failure.written().faults().stream()
                                 .anyMatch(spec -> spec.effects().has(Trait.EMPTY_LOG_DIR)));
     }
 
-    static boolean isCombined(Scenario scenario) {
-        return Topology.isCombined(scenario.cluster().properties());
+    private static boolean isCombined(Scenario scenario) {
+        return new Settings(scenario).isCombined();
     }
 
     private static Scenario separated(Scenario combined) {
@@ -184,50 +216,69 @@ final class FailureScenario {
                 .afterLastHeal()
                 .map(base.limits()::endingAfterLastHeal)
                 .orElse(base.limits());
+        // A fault may wait for the effect of another, and then last as long again.
+        Duration time = written.limits().time().plus(extension().multipliedBy(2));
         List<FaultSpec> faults = written.faults().stream()
                 .filter(spec -> subject.replicationFactor() > 1
                         || spec.fault().selectors().stream().noneMatch(Selector::isFollower))
+                .map(spec -> extended(spec, time))
                 .map(spec -> spec.withFault(spec.fault().mapSelectors(this::moved)))
                 .flatMap(this::onStorage)
-                .map(spec -> afterFirstCommit(spec, written.limits().time()))
+                .map(spec -> afterFirstCommit(spec, time))
                 .toList();
         // The assessment itself decides which failures may lose what the settings allow.
         Scenario scenario = base.requiring(Requirements.CONTRACT)
                 .withName(name)
                 .withSeed(seed)
-                .withLimits(limits.withTime(written.limits().time()))
+                .withLimits(limits.withTime(time))
                 .withFaults(faults);
-        Map<String, String> moved = Map.of(written.partitions().get(0), subject.name() + "-0");
+        Map<String, String> moved = Map.of(
+                written.topics()
+                                .get(
+                                        failure.aim().isPresent()
+                                                ? written.topics().size() - 1
+                                                : 0)
+                                .name() + "-0",
+                subject.name() + "-0");
         return "# " + written.about().replaceAll("\\s+", " ") + "\n"
                 + ScenarioWriter.textWithSecrets(scenario.withoutSecrets(), moved);
     }
 
+    private FaultSpec extended(FaultSpec spec, Duration limit) {
+        FaultSpec longer =
+                spec.lastsToTheEnd() ? spec : spec.withDuration(spec.duration().plus(timeouts.extension(spec)));
+        return failure.standard() && spec.anchor() instanceof Anchor.On on
+                ? longer.withAnchor(new Anchor.On(on.condition(), on.notBefore(), on.delay(), limit))
+                : longer;
+    }
+
     /**
-     * On real nodes, a group can take long to join. A failure that comes earlier delays no read, so its time counts
-     * from the group's first commit.
+     * On real nodes, a group can take long to join, and a failure that comes earlier delays no read. A group that starts
+     * at the end of the log has no position to lose before it has committed one. In both cases, the time of a fault
+     * counts from the group's first commit.
      */
     private FaultSpec afterFirstCommit(FaultSpec spec, Duration limit) {
         boolean hasGroup = base.workload().kind() instanceof GroupWorkload
                 && base.workload().get(Workload.CONSUMERS) > 0;
-        if (simulated || !hasGroup || !(spec.anchor() instanceof Anchor.At at)) {
+        boolean readsAtOnce =
+                simulated && ClientDefaults.resetsToEarliest(base.workload().get(Workload.CONSUMER));
+        if (readsAtOnce || !hasGroup || !(spec.anchor() instanceof Anchor.At at)) {
             return spec;
         }
         var commit = new EventCondition(EventFilter.request("OffsetCommit"), 1, Optional.empty(), Optional.empty());
         return spec.withAnchor(new Anchor.On(commit, at.time(), limit));
     }
 
-    /** A rack stands for the leader's zone, and a list of all nodes or brokers for all of this cluster. */
+    /** A rack stands for the trial's zone, and a list of all nodes or brokers for all of this cluster. */
     private Selector moved(Selector selector) {
         Scenario.ClusterSettings own = failure.written().cluster();
         Set<Selector> parts = new HashSet<>(selector.parts());
-        if (selector instanceof Selector.ByRack) {
-            List<String> racks = Racks.of(base);
-            String zone = racks.get(subject.replicas().get(0).get(0) - 1);
-            Stream<Integer> inZone = brokers(base.cluster().brokers())
-                    .filter(id -> racks.get(id - 1).equals(zone));
-            return Selector.of(
-                    Stream.concat(controllers(-Math.floorDiv(-base.cluster().controllers(), zones())), inZone)
-                            .toList());
+        if (failure.aimsAt(Weakness.UNCLEAN_ELECTIONS)) {
+            List<Integer> replicas = subject.replicas().get(0);
+            int last = replicas.size() - 1;
+            return Selector.of(parts.size() == 1 ? List.of(replicas.get(last)) : replicas.subList(0, last));
+        } else if (selector instanceof Selector.ByRack) {
+            return Selector.of(nodesIn(trial.zone().orElseThrow()));
         } else if (selector instanceof Selector.ByCoordinator group && group.role() == Selector.CoordinatorRole.GROUP) {
             return new Selector.ByCoordinator(
                     group.role(), base.workload().get(Workload.CONSUMER).getOrDefault("group.id", group.name()));
@@ -242,8 +293,13 @@ final class FailureScenario {
         return selector;
     }
 
-    private int zones() {
-        return Set.copyOf(Racks.of(base)).size();
+    /** A controller that the run has separated from its broker stays in the zone of that broker. */
+    private List<Integer> nodesIn(String zone) {
+        Zones zones = new Zones(configuration);
+        int shift = separatesControllers() ? Node.FIRST_CONTROLLER - 1 : 0;
+        return Stream.concat(zones.controllersIn(zone).stream().map(id -> id + shift), zones.brokersIn(zone).stream())
+                .distinct()
+                .toList();
     }
 
     private static Stream<Integer> brokers(int count) {
@@ -257,7 +313,7 @@ final class FailureScenario {
 
     /** Returns the faults that have the effect of one on this storage and in this runtime. */
     private Stream<FaultSpec> onStorage(FaultSpec spec) {
-        boolean replaced = configuration.ephemeral() && replacesBroker(spec.fault());
+        boolean replaced = configuration.has(Configuration.Property.EPHEMERAL_BROKERS) && replacesBroker(spec.fault());
         if (!replaced && (simulated || !spec.fault().kind().equals(PowerLossFault.KIND))) {
             return Stream.of(spec);
         }
@@ -267,12 +323,16 @@ final class FailureScenario {
         List<Selector> controllers =
                 spec.fault().selectors().stream().filter(Selector::isController).toList();
         if (isRolling(spec.fault())) {
+            Duration replacement = REPLACEMENT_TIME.plus(timeouts.failover());
             return IntStream.range(0, brokers.size())
                     .mapToObj(i -> new FaultSpec(
                             spec.id() + "-" + (i + 1),
-                            new Anchor.At(spec.anchor().earliestTime().plus(REPLACEMENT_TIME.multipliedBy(2L * i))),
-                            REPLACEMENT_TIME,
+                            new Anchor.At(spec.anchor().earliestTime().plus(replacement.multipliedBy(2L * i))),
+                            replacement,
                             new DataLossFault(Scope.EVERYTHING, brokers.get(i))));
+        }
+        if (brokers.isEmpty()) {
+            return Stream.of(spec);
         }
         FaultSpec loss = spec.withFault(
                 new DataLossFault(replaced ? Scope.EVERYTHING : Scope.UNFLUSHED, new Selector.All(brokers)));

@@ -12,20 +12,24 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Assigns replicas so that one failure hits the first partition of every topic alike. As in Kafka (KIP-36), a partition
- * uses as many racks as it can. Its first leader is in the largest rack, whose failure costs the most. Of the brokers
- * there, it is the one with the lowest minimum ISR.
+ * Assigns replicas so that a failure costs the most. As in Kafka (KIP-36), a partition uses as many racks as it can.
+ * Beyond that, its leader and its other replicas prefer the zone that fails, and then the brokers with the lowest
+ * minimum ISR.
  */
 final class Placement {
 
     private Placement() {}
 
-    /** Returns a scenario in which all topics have an assignment. Those that had one keep it. */
-    static Scenario assign(Scenario scenario) {
+    /**
+     * Returns a scenario in which all topics have an assignment. Those that had one keep it.
+     *
+     * @param failing the brokers of the zone that fails, if one does
+     */
+    static Scenario assign(Scenario scenario, List<Integer> failing) {
         List<String> racks = Racks.of(scenario);
         List<Integer> brokers = IntStream.rangeClosed(1, racks.size())
                 .boxed()
-                .sorted(Comparator.<Integer>comparingInt(id -> -Collections.frequency(racks, racks.get(id - 1)))
+                .sorted(Comparator.<Integer, Boolean>comparing(id -> !failing.contains(id))
                         .thenComparingInt(id -> minIsr(scenario, id)))
                 .toList();
         return scenario.withTopics(scenario.topics().stream()

@@ -1,7 +1,6 @@
 name: leader-cut-off
 about: The leader loses its network to all other nodes, but its clients still reach it.
 require: [durability]
-max-unavailable: 45s
 time-limit: 2m
 after-last-heal: 5s
 faults:

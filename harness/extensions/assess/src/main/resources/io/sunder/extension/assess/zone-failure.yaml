@@ -1,5 +1,5 @@
 name: zone-failure
-about: All nodes in the leader's zone are killed, with its share of the controllers.
+about: All nodes in one zone are killed.
 racks: [a, b, c]
 max-unavailable: 20s
 time-limit: 2m

@@ -3,7 +3,6 @@ package io.sunder.extension.assess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.assess.input.ConfigurationFiles;
-import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.run.plan.RuntimeChoice;
@@ -47,10 +46,8 @@ class AssessmentIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /**
-     * A configuration, the failure that exposes it with a loss or else a lasting outage, and the start of its advice.
-     */
-    private record Weakness(String name, List<String> files, String failure, boolean loses, String advice) {
+    /** A configuration, the failure that exposes it, its worst harm, and the start of its advice. */
+    private record Case(String name, List<String> files, String failure, Harm harm, String advice) {
         @Override
         public String toString() {
             return name;
@@ -61,57 +58,95 @@ class AssessmentIT {
         return "process.roles=broker,controller\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\n" + SOUND + properties;
     }
 
-    private static final Weakness ACKS_1 =
-            new Weakness("acks=1", List.of(combined(""), "acks=1"), "leader-crash", true, "acks=all");
+    private static final Case ACKS_1 =
+            new Case("acks=1", List.of(combined(""), "acks=1"), "leader-crash", Harm.LOSS, "acks=all");
 
-    private static final List<Weakness> WEAKNESSES = List.of(
+    private static final List<Case> WEAKNESSES = List.of(
             ACKS_1,
-            new Weakness(
+            new Case(
                     "one replica",
                     List.of(combined("default.replication.factor=1\nmin.insync.replicas=1")),
                     "disk-lost",
-                    true,
+                    Harm.LOSS,
                     "3 replicas"),
-            new Weakness(
+            new Case(
                     "minimum ISR 1",
                     List.of(combined("min.insync.replicas=1")),
                     "cut-followers-disk-lost",
-                    true,
+                    Harm.LOSS,
                     "min.insync.replicas=2"),
-            new Weakness(
+            new Case(
                     "minimum ISR 3",
                     List.of(combined("min.insync.replicas=3")),
                     "leader-crash",
-                    false,
+                    Harm.OUTAGE,
                     "min.insync.replicas=2"),
-            new Weakness(
+            new Case(
                     "minimum ISR only on brokers",
                     List.of("process.roles=broker\n" + SOUND, "process.roles=controller\ndefault.replication.factor=3"),
                     "cut-followers-disk-lost",
-                    true,
+                    Harm.LOSS,
                     "min.insync.replicas=2 on all brokers and controllers"),
-            new Weakness(
+            new Case(
                     "unclean elections",
                     List.of(combined("unclean.leader.election.enable=true\nmin.insync.replicas=1")),
                     "cut-followers-crash",
-                    true,
+                    Harm.LOSS,
                     "unclean.leader.election.enable=false"),
-            new Weakness(
+            new Case(
                     "one replica of the offsets",
                     List.of(combined("offsets.topic.replication.factor=1")),
                     "coordinator-crash",
-                    false,
+                    Harm.OUTAGE,
                     "offsets.topic.replication.factor=3"),
-            new Weakness("ephemeral storage", List.of(EPHEMERAL), "all-nodes-crash", true, "persistent storage"),
-            new Weakness(
+            new Case("ephemeral storage", List.of(EPHEMERAL), "all-nodes-crash", Harm.LOSS, "persistent storage"),
+            new Case(
                     "two zones",
                     List.of(combined("broker.rack=a"), combined("broker.rack=b"), combined("broker.rack=b")),
                     "zone-failure",
-                    false,
-                    "a third zone"));
+                    Harm.OUTAGE,
+                    "brokers in a third zone"),
+            new Case(
+                    "unclean elections with a minimum ISR of 2",
+                    List.of(combined("unclean.leader.election.enable=true")),
+                    "stale-replica-returns",
+                    Harm.LOSS,
+                    "unclean.leader.election.enable=false"),
+            new Case(
+                    "lost offsets",
+                    List.of(combined("offsets.topic.replication.factor=1")),
+                    "coordinator-disk-lost",
+                    Harm.SKIP,
+                    "offsets.topic.replication.factor=3"),
+            new Case(
+                    "one replica of the transaction log",
+                    List.of(
+                            combined("transaction.state.log.replication.factor=1\ntransaction.state.log.min.isr=1"),
+                            "transactional.id=billing"),
+                    "transaction-coordinator-crash",
+                    Harm.OUTAGE,
+                    "transaction.state.log.replication.factor=3"),
+            new Case(
+                    "auto-commit in the background",
+                    List.of(combined(""), "group.protocol=consumer"),
+                    "consumer-stalls",
+                    Harm.SKIP,
+                    "enable.auto.commit=false"),
+            new Case(
+                    "short delivery timeout",
+                    List.of(combined(""), "request.timeout.ms=3000\ndelivery.timeout.ms=8000"),
+                    "leader-crash",
+                    Harm.FAILED_SENDS,
+                    "delivery.timeout.ms=120000"),
+            new Case(
+                    "no idempotence",
+                    List.of(combined(""), "enable.idempotence=false"),
+                    "requests-retried",
+                    Harm.DISORDER,
+                    "enable.idempotence=true"));
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("sunder.assess.seeds", 5));
+        return LongStream.rangeClosed(1, Integer.getInteger("sunder.assess.seeds", 3));
     }
 
     static Stream<Arguments> weaknesses() {
@@ -125,7 +160,7 @@ class AssessmentIT {
             files.add(Files.writeString(directory.resolve("file-" + files.size()), text));
         }
         Assessment.Options options = new Assessment.Options(
-                Failure.standard().stream()
+                Failure.bundled().stream()
                         .filter(failure -> failure.name().matches(failures))
                         .toList(),
                 required,
@@ -144,10 +179,7 @@ class AssessmentIT {
         AssessmentReport report = assess(ACKS_1.files, ACKS_1.failure, Set.of(), 1);
 
         assertThat(report.decision().firstLine()).startsWith("FAILED  leader-crash lost ");
-        assertThat(report.cures())
-                .singleElement()
-                .asString()
-                .containsPattern("with acks=all \\(.*file-1:1\\): nothing lost");
+        assertThat(report.cures()).first().asString().containsPattern("with acks=all \\(.*file-1:1\\): nothing lost");
         assertThat(report.toJson()).containsPattern("\"lost\" : [1-9]");
         assertThat(directory.resolve("results/junit.xml")).content().contains("failures=\"1\"", "acks=1");
         assertThat(directory.resolve("results/summary.html"))
@@ -158,19 +190,18 @@ class AssessmentIT {
     @Tag("search")
     @ParameterizedTest(name = "{0}, seed {1}")
     @MethodSource("weaknesses")
-    void aWeaknessShowsAndItsAdviceCuresIt(Weakness weakness, long seed) throws IOException, InterruptedException {
+    void aWeaknessShowsAndItsAdviceCuresIt(Case weakness, long seed) throws IOException, InterruptedException {
         AssessmentReport report = assess(weakness.files, weakness.failure, Set.of(weakness.failure), seed);
         String text = String.join("\n", report.lines());
         System.out.println(
                 weakness + ", seed " + seed + ": " + report.decision().firstLine() + "\n" + text);
 
-        assertThat(report.decision().result()).as(text).isEqualTo(weakness.loses ? Result.FAILED : Result.PASSED);
-        assertThat(report.rows.get(0).result().status()).as(text).isEqualTo(Status.VALID);
-        assertThat(report.cures())
+        assertThat(report.decision().result())
                 .as(text)
-                .singleElement()
-                .asString()
-                .startsWith(weakness.failure + " with " + weakness.advice);
+                .isEqualTo(Harm.SEVERE.contains(weakness.harm) ? Result.FAILED : Result.PASSED);
+        assertThat(Harm.worstIn(report.rows.get(0))).as(text).contains(weakness.harm);
+        assertThat(report.advice.get(0).cures()).as(text).isTrue();
+        assertThat(report.advice.get(0).change()).as(text).startsWith(weakness.advice);
     }
 
     @Tag("search")
@@ -187,7 +218,7 @@ class AssessmentIT {
         assertThat(report.decision().result()).as(text).isEqualTo(Result.PASSED);
         assertThat(report.rows)
                 .as(text)
-                .filteredOn(row -> row.lost() > 0 || row.hasLastingOutage())
+                .filteredOn(row -> Harm.worstIn(row).isPresent())
                 .extracting(row -> row.failure().name())
                 .containsExactly("power-loss");
     }

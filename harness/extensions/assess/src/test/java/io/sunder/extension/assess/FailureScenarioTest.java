@@ -4,18 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.extension.assess.input.Configuration;
+import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.Validation;
 import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.run.plan.Runtimes;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.histories.history.Requirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,28 +29,28 @@ class FailureScenarioTest {
 
     private static FailureScenario of(String failure, String cluster, boolean ephemeral, boolean simulated) {
         return new FailureScenario(
-                Failure.standard().stream()
-                        .filter(each -> each.name().equals(failure))
-                        .findFirst()
-                        .orElseThrow(),
-                new Configuration(
-                        ScenarioFile.parse("a", "{name: a, " + cluster + "}"),
-                        ephemeral,
-                        ephemeral,
-                        Map.of(),
-                        List.of()),
-                simulated);
+                Trials.all(failure, configuration(cluster, ephemeral)).get(0), simulated);
+    }
+
+    private static Configuration configuration(String cluster, boolean ephemeral) {
+        return ephemeral
+                ? Trials.configuration(cluster, Property.EPHEMERAL_BROKERS, Property.EPHEMERAL_CONTROLLERS)
+                : Trials.configuration(cluster);
+    }
+
+    private static String text(Trial trial) {
+        return new FailureScenario(trial, true).text("a", 1);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            "brokers: 1, properties: {process.roles: 'broker,controller'}" | 7
-            "brokers: 2, topics: [{name: paid, replication-factor: 1}], workload: {name: group}" | 9
-            "brokers: 5, controllers: 3, racks: [a, b], topics: [{name: paid}], workload: {name: group}" | 14
+            "brokers: 1, properties: {process.roles: 'broker,controller'}" | 11
+            "brokers: 2, topics: [{name: paid, replication-factor: 1}], workload: {name: group}" | 13
+            "brokers: 5, controllers: 3, topics: [{name: paid}], workload: {name: group}" | 18
             """)
     void everyFailureThatAppliesIsAValidScenario(String cluster, int applicable) {
         for (boolean ephemeral : List.of(false, true)) {
-            List<String> texts = Failure.standard().stream()
+            List<String> texts = Failure.bundled().stream()
                     .map(failure -> of(failure.name(), cluster, ephemeral, true))
                     .filter(scenario -> scenario.whyNotApplicable().isEmpty())
                     .map(scenario -> scenario.text("a", 1))
@@ -87,11 +89,97 @@ class FailureScenarioTest {
                 .hasMessageContaining(error);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            abc  | abc | a: [101, 1]
+            abc  | aaa | a: [101, 102, 103, 1]; b: 2
+            abab | abc | a: [101, 1, 3]; b: [102, 2, 4]; c: 103
+            abb  | bab | b: [101, 103, 2, 3]; a: [102, 1]
+            """)
+    void eachZoneThatDiffersFailsWithItsOwnNodes(String brokers, String controllers, String expected) {
+        Configuration zoned = Trials.inZones(
+                Trials.configuration("controllers: 3, brokers: " + brokers.length()), brokers, controllers);
+
+        assertThat(Trials.all("zone-failure", zoned))
+                .map(trial -> trial.zone().orElseThrow() + ": "
+                        + ScenarioFile.parse("a", text(trial)).faults().get(0).fault().selectors().stream()
+                                .flatMap(selector -> selector.ids().stream())
+                                .toList())
+                .map(row -> row.replaceAll("\\[(\\d+)]", "$1"))
+                .containsExactly(expected.split("; ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            "{}" | [2, 4, 1]
+            "{broker.rack@1: a, broker.rack@2: b, broker.rack@3: a, broker.rack@4: b}" | [2, 1, 4]
+            """)
+    void theZoneThatFailsHasAsManyReplicasAsTheRacksPermit(String properties, String replicas) {
+        Configuration zoned =
+                Trials.inZones(Trials.configuration("brokers: 4, properties: " + properties), "abab", "a");
+
+        assertThat(text(Trials.all("zone-failure", zoned).get(1))).contains(replicas);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            "workload: {name: group}" |
+            "properties: {offsets.topic.replication.factor@2: 1}" | coordinator-disk-lost
+            "properties: {transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 1}" | transaction-coordinator-crash
+            "properties: {transaction.state.log.replication.factor: 1}" |
+            "workload: {name: group, consumer: {enable.auto.commit: true}}" | consumer-stalls
+            "properties: {unclean.leader.election.enable: true}" | stale-replica-returns
+            "topics: [{name: a, config: {unclean.leader.election.enable: true}}]" | stale-replica-returns
+            "properties: {unclean.leader.election.enable: true}, topics: [{name: a, config: {unclean.leader.election.enable: false}}]" |
+            "workload: {name: group, producer: {enable.idempotence: false}}" | requests-retried
+            "workload: {name: group, producer: {acks: 1}}" | requests-retried
+            "workload: {name: group, producer: {acks: 0}}" |
+            """)
+    void aWeaknessCallsForTheFailureThatAimsAtIt(String cluster, String failure) {
+        assertThat(Stream.of(Weakness.values())
+                        .filter(weakness -> weakness.isIn(Trials.configuration(cluster)))
+                        .map(weakness -> weakness.failure))
+                .containsExactlyElementsOf(Stream.ofNullable(failure).toList());
+    }
+
     @Test
-    void theLargerZoneFailsWithTheLeaderAndItsShareOfTheControllers() {
-        String cluster = "controllers: 3, properties: {broker.rack@1: a, broker.rack@2: b, broker.rack@3: b}";
-        assertThat(of("zone-failure", cluster, false, true).text("a", 1))
-                .contains("[2, 1, 3]", "kill: [101, 102, 2, 3]");
+    void theStaleReplicaIsTheLastOneAndTheQuorumOutlastsTheOthers() {
+        String cluster = "brokers: 4, controllers: 3, properties: {process.roles: 'broker,controller'},"
+                + " topics: [{name: paid, replication-factor: 4}]";
+        assertThat(of("stale-replica-returns", cluster, false, true).text("a", 1))
+                .contains("stop: 4", "kill: [1, 2, 3]")
+                .doesNotContain("process.roles");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            leader-crash        | "brokers: 3"                                       | 3 25
+            leader-crash        | "properties: {broker.session.timeout.ms: 39000}"   | 3 55
+            leader-crash        | "properties: {broker.session.timeout.ms: 3000}"    | 3 25
+            leader-crash        | "properties: {replica.lag.time.max.ms: 130000}"    | 3 25
+            cut-followers-crash | "properties: {replica.lag.time.max.ms: 130000}"    | 205 15
+            leader-cut-off      | "workload: {name: group, producer: {request.timeout.ms: 90000}}" | 110
+            """)
+    void aFaultOutlastsTheTimeoutsForWhichItWaits(String failure, String cluster, String seconds) {
+        Scenario scenario =
+                ScenarioFile.parse("a", of(failure, cluster, false, true).text("a", 1));
+
+        assertThat(scenario.faults())
+                .map(fault -> Long.toString(fault.duration().toSeconds()))
+                .containsExactly(seconds.split(" ", -1));
+        assertThat(scenario.faults())
+                .allMatch(fault -> fault.duration()
+                                .plusSeconds(30)
+                                .compareTo(scenario.limits().time())
+                        < 0);
+    }
+
+    @Test
+    void aTimeoutOfHoursIsNotWaitedFor() {
+        String cluster = "properties: {replica.lag.time.max.ms: 7200000}";
+        assertThat(of("cut-followers-crash", cluster, false, true).takesTooLong())
+                .isTrue();
+        assertThat(of("leader-crash", cluster, false, true).takesTooLong()).isFalse();
     }
 
     @Test
@@ -120,11 +208,19 @@ class FailureScenarioTest {
     }
 
     @Test
-    void rolesAndTriggersReferToTheTopicWithTheMostReplicas() {
-        String cluster = "topics: [{name: orders, replication-factor: 1}, {name: paid}]";
-        assertThat(of("cut-followers-crash", cluster, false, true).text("a", 1))
+    void eachTopicHasItsOwnRunUnlessTheFailureConcernsNone() {
+        Configuration two = Trials.configuration("topics: [{name: orders, replication-factor: 2}, {name: paid}]");
+        List<Trial> trials = Trials.all("cut-followers-crash", two);
+
+        assertThat(trials)
+                .map(Trial::name)
+                .containsExactly("cut-followers-crash (orders)", "cut-followers-crash (paid)");
+        assertThat(text(trials.get(1)))
                 .contains("isr-shrunk: paid-0", "leader(paid-0)")
-                .doesNotContain("orders-0");
+                .doesNotContain("orders");
+        assertThat(Trials.all("controller-crash", two))
+                .map(trial -> trial.topic().name())
+                .containsExactly("paid");
     }
 
     @Test

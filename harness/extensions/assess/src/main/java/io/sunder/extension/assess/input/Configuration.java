@@ -1,40 +1,67 @@
 package io.sunder.extension.assess.input;
 
 import io.sunder.harness.scenario.Scenario;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A user's cluster, topics and clients, ready to be tested. {@link ConfigurationFiles} reads one.
  *
- * @param scenario has no faults, no secrets, and nothing that needs a privilege
- * @param ephemeral whether a broker loses its disk whenever it fails or is restarted
- * @param ephemeralControllers the same for a controller that has a process of its own
+ * @param scenario has one topic of each kind, no faults, no secrets, and nothing that needs a privilege
+ * @param zones by its id in the scenario, the zone in which each node runs; empty if the files have no zones. Kafka
+ *     places replicas by zone only if the brokers also have {@code broker.rack}
  * @param origins by the name of a setting, the first place that sets it, such as {@code producer.properties:4}
  * @param notes how the scenario differs from the files
  */
 public record Configuration(
         Scenario scenario,
-        boolean ephemeral,
-        boolean ephemeralControllers,
+        Map<Integer, String> zones,
+        Set<Property> properties,
         Map<String, String> origins,
         List<Note> notes) {
 
     /** The key in {@code origins} of the first replication factor below three, of a topic or of the nodes. */
     public static final String FEW_REPLICAS = "replication factor";
 
+    /** A fact about the files that a scenario cannot express. */
+    public enum Property {
+        /** A broker loses its disk whenever it fails or is restarted. */
+        EPHEMERAL_BROKERS,
+        /** A controller that has a process of its own loses its disk whenever it fails or is restarted. */
+        EPHEMERAL_CONTROLLERS,
+        /** A producer uses transactions. */
+        TRANSACTIONS,
+        /** The files show no settings of a client, so those of the Java client are assumed. */
+        DEFAULT_CLIENT
+    }
+
     public Configuration {
+        zones = Map.copyOf(zones);
+        properties = Set.copyOf(properties);
         origins = Map.copyOf(origins);
         notes = List.copyOf(notes);
     }
 
+    public boolean has(Property property) {
+        return properties.contains(property);
+    }
+
     /** Returns a copy with another scenario. */
     public Configuration with(Scenario changed) {
-        return new Configuration(changed, ephemeral, ephemeralControllers, origins, notes);
+        return new Configuration(changed, zones, properties, origins, notes);
+    }
+
+    /** Returns a copy whose nodes are in other zones. */
+    public Configuration withZones(Map<Integer, String> changed) {
+        return new Configuration(scenario, changed, properties, origins, notes);
     }
 
     /** Returns a copy whose nodes keep their disks. */
     public Configuration withPersistentStorage() {
-        return new Configuration(scenario, false, false, origins, notes);
+        Set<Property> others = new HashSet<>(properties);
+        others.removeAll(Set.of(Property.EPHEMERAL_BROKERS, Property.EPHEMERAL_CONTROLLERS));
+        return new Configuration(scenario, zones, others, origins, notes);
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -135,6 +136,6 @@ public final class ConfigurationFiles {
         if (!scenario.equals(written)) {
             notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
-        return new Configuration(scenario, false, false, Map.of(), notes.list());
+        return new Configuration(scenario, Map.of(), Set.of(), Map.of(), notes.list());
     }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -114,7 +115,7 @@ final class DeploymentScenario {
                         .with(Workload.CONSUMER, consumer));
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer," + " one consumer, and one partition of offsets");
-        return new Configuration(scenario, ephemeral, ephemeralControllers, origins, notes.list());
+        return new Configuration(scenario, Map.of(), Set.of(), origins, notes.list());
     }
 
     /** A version such as {@code 3.9} stands for its last level. An old one lacks features such as eligible leaders. */

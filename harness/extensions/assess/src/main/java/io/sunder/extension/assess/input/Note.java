@@ -8,6 +8,11 @@ public record Note(Kind kind, String text) {
 
     /** What was done to the configuration. */
     public enum Kind {
+        /**
+         * A setting that can lose data was not tested, or settings of Kafka could not be read. The assessment then does
+         * not pass. The text begins with what is missing, and says after a semicolon how to state it.
+         */
+        UNTESTED,
         ASSUMED,
         SCALED,
         IGNORED

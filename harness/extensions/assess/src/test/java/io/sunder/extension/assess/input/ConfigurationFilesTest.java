@@ -97,7 +97,9 @@ class ConfigurationFilesTest {
         assertThat(read.scenario().cluster().features()).containsEntry("metadata.version", 21);
         assertThat(read.scenario().cluster().controllers()).isEqualTo(3);
         assertThat(Racks.of(read.scenario())).containsExactly("east", "west", "east", "west", "east", "east");
-        assertThat(read.ephemeral()).as("only the controllers' storage is").isFalse();
+        assertThat(read.has(Configuration.Property.EPHEMERAL_BROKERS))
+                .as("only the controllers' storage is")
+                .isFalse();
         assertThat(notes(read)).contains("6 of 12 brokers");
     }
 
@@ -118,7 +120,7 @@ class ConfigurationFilesTest {
         assertThat(read.scenario().topics())
                 .extracting(TopicSpec::name, TopicSpec::replicationFactor)
                 .containsExactly(tuple("a", 3), tuple("c", 3), tuple("d", 1));
-        assertThat(read.ephemeral()).isTrue();
+        assertThat(read.has(Configuration.Property.EPHEMERAL_BROKERS)).isTrue();
         assertThat(notes(read)).contains("topics that are replicated like a: b");
     }
 

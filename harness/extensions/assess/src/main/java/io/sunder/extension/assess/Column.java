@@ -1,0 +1,57 @@
+package io.sunder.extension.assess;
+
+import io.sunder.harness.campaign.runs.RunSummary.Status;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
+
+/** A column of an assessment's table. */
+enum Column {
+    LOST("lost", Damage::lost),
+    SKIPPED("skipped", Damage::skipped),
+    FAILED("failed", Damage::failed),
+    DUPLICATED("duplicated", Damage::duplicated),
+    REORDERED("reordered", Damage::reordered),
+    WENT_BACK("reads went back", damage -> damage.readsWentBack() ? 1 : 0),
+    NO_WRITES("no writes", Damage::writeOutageMs),
+    NO_READS("no reads", Damage::readOutageMs);
+
+    final String heading;
+    private final ToLongFunction<Damage> value;
+
+    Column(String heading, ToLongFunction<Damage> value) {
+        this.heading = heading;
+        this.value = value;
+    }
+
+    /** Returns the column of the lost records, and those others in which one of the runs has something. */
+    static List<Column> of(List<FailureRun> runs) {
+        return Arrays.stream(values())
+                .filter(column -> column == LOST
+                        || runs.stream()
+                                .flatMap(run -> run.damage().stream())
+                                .anyMatch(damage -> column.value.applyAsLong(damage) > 0))
+                .toList();
+    }
+
+    /** Returns a cell. After the lost records, a star marks a permitted loss, and a question mark an unknown verdict. */
+    String cell(FailureRun run) {
+        if (run.damage().isEmpty()) {
+            return "?";
+        }
+        Damage damage = run.damage().get();
+        long number = value.applyAsLong(damage);
+        String count = String.format(Locale.ROOT, "%,d", number);
+        return switch (this) {
+            case LOST -> count + (run.result().status() == Status.UNKNOWN ? "?" : damage.wasLucky() ? "*" : "");
+            case SKIPPED, FAILED, DUPLICATED, REORDERED -> count;
+            case WENT_BACK -> number > 0 ? "yes" : "no";
+            case NO_WRITES, NO_READS -> seconds(number);
+        };
+    }
+
+    static String seconds(long ms) {
+        return String.format(Locale.ROOT, ms == 0 || ms >= 9_950 ? "%.0f s" : "%.1f s", ms / 1e3);
+    }
+}
