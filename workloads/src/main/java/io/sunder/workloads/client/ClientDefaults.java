@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -250,10 +251,23 @@ public final class ClientDefaults {
 
     /** Returns a producer's overrides, extended so that everything that this class sets has Kafka's default again. */
     public static Map<String, String> withKafkaProducerDefaults(Map<String, String> overrides, boolean transactional) {
-        return withKafkaDefaults(
+        Map<String, String> properties = withKafkaDefaults(
                 overrides,
                 ProducerConfig.configDef(),
                 List.of(COMMON, PRODUCER, transactional ? TRANSACTIONAL : Map.of()));
+        // The client raises its default delivery timeout to fit one request, but rejects an explicit one that does not.
+        long oneRequestMs = Stream.of(ProducerConfig.LINGER_MS_CONFIG, ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG)
+                .map(name -> properties.getOrDefault(name, "").strip())
+                .filter(ms -> ms.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .sum();
+        if (!overrides.containsKey(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG)) {
+            properties.computeIfPresent(
+                    ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
+                    (name, ms) ->
+                            Long.toString(Math.min(Math.max(Long.parseLong(ms), oneRequestMs), Integer.MAX_VALUE)));
+        }
+        return properties;
     }
 
     /** Returns a consumer's overrides, extended so that only what the checks rely on differs from Kafka's defaults. */

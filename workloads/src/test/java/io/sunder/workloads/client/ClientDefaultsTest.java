@@ -93,4 +93,19 @@ class ClientDefaultsTest {
         assertEquals("900", producer.get("retry.backoff.max.ms"));
         assertEquals(500, producer.get("reconnect.backoff.max.ms"));
     }
+
+    @Test
+    void kafkasDefaultDeliveryTimeoutFitsOneRequest() {
+        String delivery = "delivery.timeout.ms";
+        Map<String, String> slow = Map.of("request.timeout.ms", "180000");
+        Map<String, String> written = Map.of("request.timeout.ms", "180000", delivery, "9000");
+
+        assertEquals(
+                "180005", ClientDefaults.withKafkaProducerDefaults(slow, false).get(delivery));
+        assertEquals(
+                "120000",
+                ClientDefaults.withKafkaProducerDefaults(Map.of(), true).get(delivery));
+        assertEquals(
+                "9000", ClientDefaults.withKafkaProducerDefaults(written, false).get(delivery));
+    }
 }
