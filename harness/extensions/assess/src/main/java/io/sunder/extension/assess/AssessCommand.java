@@ -1,5 +1,6 @@
 package io.sunder.extension.assess;
 
+import io.sunder.extension.assess.input.ClusterSize;
 import io.sunder.extension.assess.input.Configuration;
 import io.sunder.extension.assess.input.ConfigurationFiles;
 import io.sunder.harness.broker.Security;
@@ -55,7 +56,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
             arity = "1..*",
             paramLabel = "FILE",
             description =
-                    "Strimzi resources, a Compose file, the properties of nodes, producers and consumers, or one scenario.")
+                    "Strimzi resources, a rendered chart, a Compose file, the settings of nodes and clients, or one scenario.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -78,6 +79,18 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
             paramLabel = "TARGET",
             description = "The release to test, such as kafka:4.1.2 (default: that of the files).")
     private Optional<String> target = Optional.empty();
+
+    @Option(
+            names = "--brokers",
+            paramLabel = "N",
+            description = "The number of brokers for which the properties of a broker stand, as in a managed cluster.")
+    private Optional<Integer> brokers = Optional.empty();
+
+    @Option(
+            names = "--zones",
+            paramLabel = "N",
+            description = "The number of zones over which the nodes are spread, if the files do not name them.")
+    private Optional<Integer> zones = Optional.empty();
 
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all runs (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
@@ -103,7 +116,7 @@ public final class AssessCommand implements Callable<Integer>, Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         target.ifPresent(named -> UsageException.wrapInvalid(() -> Target.parse(named)));
-        Configuration configuration = ConfigurationFiles.read(files, target);
+        Configuration configuration = ConfigurationFiles.read(files, target, new ClusterSize(brokers, zones));
         Runtimes.all().forEach(ClusterRuntime::expectFewRuns);
         Map<String, Failure> failures = new LinkedHashMap<>();
         Failure.bundled().forEach(failure -> failures.put(failure.name(), failure));

@@ -1,5 +1,7 @@
 package io.sunder.extension.assess.input;
 
+import io.sunder.extension.assess.input.DeclaredCluster.Node;
+import io.sunder.harness.broker.Topology;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.fault.Privilege;
 import io.sunder.harness.fault.nemesis.Schedule;
@@ -7,76 +9,81 @@ import io.sunder.harness.io.yaml.YamlValue;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.scenario.ExpectedVerdict;
 import io.sunder.harness.scenario.Overrides;
+import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.histories.history.IoReason;
 import io.sunder.histories.history.Requirements;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a {@link Configuration} from Strimzi resources, Compose files, properties or a scenario. */
+/** Reads a {@link Configuration} from resources of Kubernetes, Compose files, properties or a scenario. */
 public final class ConfigurationFiles {
 
     /** The start of a line of YAML that none of the supported properties files has. */
     private static final Pattern YAML_KEY =
-            Pattern.compile("(?m)^\\s*\\{?\\s*\"?(apiVersion|services|name)\"?:(\\s|$)");
+            Pattern.compile("(?m)^[ \\t]*+\\{?[ \\t]*+\"?(apiVersion|services|name)\"?:(\\s|$)");
 
     private static final Pattern TEMPLATE =
             Pattern.compile("\\{\\{-?\\s*(\\.Values|\\.Release|include|if|range|with)\\b");
 
+    private static final String UNKNOWN_FORMAT = "unknown format; resources of Kubernetes, a Compose file, the settings"
+            + " of a node or a client, or one scenario without other files were expected";
+
     private ConfigurationFiles() {}
 
+    /** Reads files that state the size of the cluster themselves. See {@link #read(List, Optional, ClusterSize)}. */
+    public static Configuration read(List<Path> files, Optional<String> target) {
+        return read(files, target, ClusterSize.UNSTATED);
+    }
+
     /**
-     * Reads files, and the {@code .env}, {@code env_file} and mounted properties of a Compose file among them.
+     * Reads files, and those in the folder of a Compose file that it names.
      *
      * @param target replaces the release that the files name
      * @throws ScenarioException with the file, the line and a remedy, if they cannot be tested
      */
-    public static Configuration read(List<Path> files, Optional<String> target) {
+    public static Configuration read(List<Path> files, Optional<String> target, ClusterSize size) {
         DeclaredCluster deployment = new DeclaredCluster();
         StrimziResources strimzi = new StrimziResources(deployment);
-        PropertiesFiles properties = new PropertiesFiles(deployment);
+        KubernetesResources kubernetes = new KubernetesResources(deployment, strimzi);
+        PropertiesFiles properties = new PropertiesFiles(deployment, size);
         for (Path file : files) {
-            String text = text(file);
+            InputText input = InputText.read(file);
             if (!file.toString().matches(".*\\.(ya?ml|json)")
-                    && !YAML_KEY.matcher(text).find()) {
-                if (!properties.add(file.toString(), text)) {
-                    throw unknownFormat(file + ":1");
+                    && !YAML_KEY.matcher(input.text()).find()) {
+                if (!properties.add(input)) {
+                    throw new ScenarioException(input.origin(), UNKNOWN_FORMAT);
                 }
                 continue;
             }
-            for (YamlValue document : documents(file, text)) {
-                if (StrimziResources.isResource(document)) {
-                    strimzi.add(document);
+            List<YamlValue> others = new ArrayList<>();
+            for (YamlValue document : documents(input)) {
+                if (KubernetesResources.isResource(document)) {
+                    kubernetes.add(document);
                 } else if (ComposeFile.isOne(document)) {
                     new ComposeFile(file, deployment).read(document);
                 } else if (YamlPath.find(document, "name").isPresent() && files.size() == 1) {
-                    return ofScenario(file, text, target);
+                    return ofScenario(file, input.text(), target, size);
                 } else {
-                    throw unknownFormat(document.location());
+                    others.add(document);
                 }
+            }
+            if (!others.isEmpty() && !new ApplicationSettings(deployment).add(others, Map.of())) {
+                throw new ScenarioException(
+                        others.get(0).location(),
+                        UNKNOWN_FORMAT + ". If these are the values of a Helm chart, " + render(input.source()));
             }
         }
         finish(deployment, strimzi::finish, files);
+        finish(deployment, kubernetes::finish, files);
         finish(deployment, properties::finish, files);
-        return new DeploymentScenario(deployment, files.get(0).toString()).configuration(target);
-    }
-
-    /** Tolerates bytes that are not UTF-8, since the comments of properties may be in ISO 8859-1. */
-    static String text(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
-        } catch (IOException e) {
-            throw new ScenarioException(file.toString(), "cannot be read: " + IoReason.of(e));
-        }
+        return new DeploymentScenario(deployment, size, files.get(0).toString()).configuration(target);
     }
 
     private static void finish(DeclaredCluster deployment, Runnable reader, List<Path> files) {
@@ -88,26 +95,27 @@ public final class ConfigurationFiles {
         }
     }
 
-    private static List<YamlValue> documents(Path file, String text) {
-        Matcher template = TEMPLATE.matcher(text);
-        if (template.find()) {
-            throw new ScenarioException(
-                    file + ":" + text.substring(0, template.end()).lines().count(),
-                    "this is a template of Helm; assess the output of 'helm template'");
+    /** The output of Helm names the source of each resource, and may hold the templates of other programs. */
+    private static List<YamlValue> documents(InputText file) {
+        for (DeclaredSetting line : file.text().contains("# Source: ") ? List.<DeclaredSetting>of() : file.lines()) {
+            if (TEMPLATE.matcher(line.value()).find()) {
+                throw line.error("this is a template of Helm; " + render("VALUES"));
+            }
         }
-        return YamlValue.parseAll(file.toString(), text).stream()
-                .filter(document -> !YamlPath.isNull(document))
-                .toList();
+        return file.documents();
     }
 
-    private static ScenarioException unknownFormat(String origin) {
-        return new ScenarioException(
-                origin,
-                "unknown format; Strimzi resources, a Compose file, the properties of a node or of Kafka's Java client,"
-                        + " or one scenario without other files were expected");
+    /** A chart silently drops the values that its version does not know, so the version matters. */
+    private static String render(String values) {
+        return "run 'helm template NAME CHART --version VERSION -f " + values + " > rendered.yaml' with the chart and"
+                + " the version that 'helm list' shows, and assess rendered.yaml";
     }
 
-    private static Configuration ofScenario(Path file, String text, Optional<String> target) {
+    private static Configuration ofScenario(Path file, String text, Optional<String> target, ClusterSize size) {
+        if (!size.equals(ClusterSize.UNSTATED)) {
+            throw new ScenarioException(
+                    file.toString(), "a scenario has 'brokers' and 'racks' in place of the options");
+        }
         Overrides overrides =
                 target.map(name -> Overrides.NONE.target("--target", name)).orElse(Overrides.NONE);
         Scenario written = ScenarioFile.parse(file.toString(), text, overrides);
@@ -136,6 +144,21 @@ public final class ConfigurationFiles {
         if (!scenario.equals(written)) {
             notes.ignored("faults, require, contract, expect", "the scenario gives only the configuration");
         }
-        return new Configuration(scenario, Map.of(), Set.of(), Map.of(), notes.list());
+        return new Configuration(scenario, zonesOf(scenario, notes), Set.of(), Map.of(), notes.list());
+    }
+
+    private static Map<Integer, String> zonesOf(Scenario scenario, Notes notes) {
+        List<Node> nodes = new ArrayList<>();
+        Racks.of(scenario)
+                .forEach(rack -> nodes.add(new Node(
+                        true, false, false, Zones.UNKNOWN, Map.of(Zones.RACK, new DeclaredSetting(rack, "")))));
+        if (!Topology.isCombined(scenario.cluster().properties())) {
+            nodes.addAll(Collections.nCopies(
+                    scenario.cluster().controllers(), new Node(false, true, false, Zones.UNKNOWN, Map.of())));
+        }
+        List<Node> placed = Zones.place(nodes, Optional.empty(), notes);
+        int brokers = scenario.cluster().brokers();
+        return DeploymentScenario.zonesOf(
+                DeploymentScenario.byId(placed.subList(0, brokers), placed.subList(brokers, placed.size())));
     }
 }

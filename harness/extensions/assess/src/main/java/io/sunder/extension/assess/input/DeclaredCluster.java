@@ -2,6 +2,7 @@ package io.sunder.extension.assess.input;
 
 import io.sunder.harness.error.ScenarioException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +11,16 @@ import java.util.Optional;
 /** What the user's files say, in Kafka's names and before anything is assumed or scaled down. Not thread-safe. */
 final class DeclaredCluster {
 
+    /** The most nodes of one kind, and so the highest replication factor. */
+    static final int MAX_REPLICAS = 1_000;
+
     /**
      * One process of Kafka.
      *
      * @param ephemeral whether it loses its disk when it is replaced
      */
-    record Node(boolean broker, boolean controller, boolean ephemeral, Map<String, DeclaredSetting> settings) {
+    record Node(
+            boolean broker, boolean controller, boolean ephemeral, Zones zones, Map<String, DeclaredSetting> settings) {
 
         /** Returns a node with the {@code process.roles} of its settings, which were found at {@code origin}. */
         static Node of(Map<String, DeclaredSetting> settings, String origin) {
@@ -29,9 +34,33 @@ final class DeclaredCluster {
             }
             List<String> names = List.of(roles.resolved("process.roles").value().split("\\s*,\\s*"));
             if (!List.of("broker", "controller").containsAll(names)) {
-                throw roles.error("process.roles is '" + roles.value() + "'; broker, controller or both were expected");
+                throw roles.error("process.roles must be broker, controller or both");
             }
-            return new Node(names.contains("broker"), names.contains("controller"), false, settings);
+            return new Node(names.contains("broker"), names.contains("controller"), false, Zones.UNKNOWN, settings);
+        }
+
+        Node with(Zones other) {
+            return new Node(broker, controller, ephemeral, other, settings);
+        }
+
+        Node withEphemeral(boolean other) {
+            return new Node(broker, controller, other, zones, settings);
+        }
+
+        Node withoutRack() {
+            Map<String, DeclaredSetting> others = new LinkedHashMap<>(settings);
+            others.remove(Zones.RACK);
+            return new Node(broker, controller, ephemeral, zones, others);
+        }
+
+        /** Returns this node in one zone. */
+        Node in(String zone) {
+            return withoutRack().with(new Zones(List.of(zone), false, zones.setsRack()));
+        }
+
+        /** Returns the zone of a node that {@link Zones#place} has returned; empty if the cluster has none. */
+        String zone() {
+            return zones.named().stream().findFirst().orElse("");
         }
 
         Optional<DeclaredSetting> find(String name) {
@@ -44,8 +73,11 @@ final class DeclaredCluster {
 
     final List<Node> nodes = new ArrayList<>();
     final List<Topic> topics = new ArrayList<>();
-    final Map<String, DeclaredSetting> producer = new LinkedHashMap<>();
-    final Map<String, DeclaredSetting> consumer = new LinkedHashMap<>();
+    final List<DeclaredClient> producers = new ArrayList<>();
+    final List<DeclaredClient> consumers = new ArrayList<>();
+
+    /** The values that the applications give to settings that can lose data, whether or not they are tested. */
+    final Map<Risk, List<DeclaredSetting>> mentions = new EnumMap<>(Risk.class);
 
     /** The versions that the files name, such as {@code 4.1.0} or {@code 3.6}. */
     final List<DeclaredSetting> versions = new ArrayList<>();
@@ -56,6 +88,10 @@ final class DeclaredCluster {
     final Map<String, String> services = new LinkedHashMap<>();
 
     final Notes notes = new Notes();
+
+    void mention(Risk risk, DeclaredSetting value) {
+        mentions.computeIfAbsent(risk, unused -> new ArrayList<>()).add(value);
+    }
 
     static ScenarioException usesZooKeeper(String origin) {
         return new ScenarioException(

@@ -1,5 +1,6 @@
 package io.sunder.extension.assess.input;
 
+import io.sunder.extension.assess.input.Configuration.Property;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.extension.assess.input.DeclaredCluster.Topic;
 import io.sunder.harness.broker.ApacheKafka;
@@ -11,19 +12,22 @@ import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.Scenario.ClusterSettings;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.TopicSpec;
+import io.sunder.workloads.client.ClientDefaults;
 import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.config.ConfigDef;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Scales a {@link DeclaredCluster} down to a scenario that has the same failure modes. Not thread-safe. */
 final class DeploymentScenario {
@@ -38,8 +42,6 @@ final class DeploymentScenario {
     private static final int MAX_CONTROLLERS = 5;
     private static final int FIRST_CONTROLLER = 101;
     private static final int SENDS_PER_SECOND_AND_TOPIC = 50;
-    private static final String RACK = "broker.rack";
-    private static final String OFFSETS_REPLICAS = "offsets.topic.replication.factor";
 
     /** Topics that agree in these settings and in their replication factor survive the same failures. */
     private static final List<String> DECISIVE =
@@ -53,69 +55,147 @@ final class DeploymentScenario {
     private final List<Node> controllers;
 
     /** {@code source} names the files in an error that has no line. */
-    DeploymentScenario(DeclaredCluster deployment, String source) {
+    DeploymentScenario(DeclaredCluster deployment, ClusterSize size, String source) {
         this.deployment = deployment;
         this.source = source;
         this.notes = deployment.notes;
-        this.brokers = deployment.nodes.stream()
+        boolean hasBroker = deployment.nodes.stream().anyMatch(Node::broker);
+        if (!hasBroker || deployment.nodes.stream().noneMatch(Node::controller)) {
+            throw new ScenarioException(
+                    source,
+                    "the files describe no " + (hasBroker ? "controller" : "broker") + "; add the file that does");
+        }
+        List<Node> nodes = Zones.place(deployment.nodes, size.zones(), notes);
+        this.brokers = nodes.stream()
                 .filter(Node::broker)
                 .sorted(Comparator.comparing(node -> !node.controller()))
                 .toList();
-        this.controllers = deployment.nodes.stream().filter(Node::controller).toList();
-        if (brokers.isEmpty() || controllers.isEmpty()) {
-            throw new ScenarioException(
-                    source,
-                    "the files describe no " + (brokers.isEmpty() ? "broker" : "controller")
-                            + "; add the file that does");
-        }
+        this.controllers = nodes.stream().filter(Node::controller).toList();
     }
 
     Configuration configuration(Optional<String> target) {
-        Map<String, String> producer =
-                client(deployment.producer, KafkaDefinitions.PRODUCER, ProducerConfig.configDef());
-        Map<String, String> consumer =
-                client(deployment.consumer, KafkaDefinitions.CONSUMER, ConsumerConfig.configDef());
-        notes.assumed("the consumer waits for its coordinator after every few polls, as a synchronous commit does");
-        if (deployment.producer.isEmpty()) {
-            notes.assumed(
-                    "producers have the Java client's defaults, with acks=all; add their properties if they differ");
-        }
+        DeclaredClient producer = DeclaredClient.weakest(deployment.producers, "producer", notes);
+        DeclaredClient consumer = DeclaredClient.weakest(deployment.consumers, "consumer", notes);
+        Set<Property> facts = storage();
+        facts.addAll(clients(producer, consumer));
         List<TopicSpec> topics = topics();
-        List<Node> testedBrokers = testedBrokers(topics);
-        List<Node> testedControllers =
-                controllers.stream().limit(MAX_CONTROLLERS).toList();
-        if (testedControllers.size() < controllers.size()) {
-            notes.scaled(MAX_CONTROLLERS + " of " + controllers.size() + " controllers");
+        List<Node> testedControllers = testedControllers();
+        boolean combined = controllers.stream().allMatch(Node::broker);
+        if (!combined && controllers.stream().anyMatch(Node::broker)) {
+            notes.assumed("all controllers have processes of their own, since only some share one with a broker");
         }
-        boolean ephemeralControllers = controllers.stream().anyMatch(node -> node.ephemeral() && !node.broker());
-        if (controllers.size() < 3 && ephemeralControllers) {
-            throw new ScenarioException(
-                    source,
-                    "one restart of a controller loses all topics, since its storage is ephemeral and the quorum has"
-                            + " fewer than three voters; give it persistent storage");
+        List<Node> testedBrokers = testedBrokers(topics, combined ? testedControllers : List.of());
+        Map<Integer, Node> nodes = byId(testedBrokers, combined ? List.of() : testedControllers);
+        Map<String, String> properties = properties(nodes, testedBrokers.size(), facts.contains(Property.TRANSACTIONS));
+        if (combined) {
+            properties.put("process.roles", "broker,controller");
         }
-        boolean ephemeral = brokers.stream().anyMatch(Node::ephemeral);
-        if (ephemeral) {
-            notes.assumed("with ephemeral storage, every broker loses its disk whenever it fails or is restarted");
-        }
-        if (ephemeralControllers) {
-            notes.assumed("the controllers keep their disks; their storage is ephemeral, so replacing most of them at"
-                    + " once would lose all topics");
-        }
+        noteUntested(producer, consumer, topics);
         Scenario empty = ScenarioFile.parse("configuration", EMPTY);
         Scenario scenario = empty.withTarget(target.orElseGet(() -> Releases.target(deployment.versions, notes)))
                 .withCluster(withMetadataVersion(empty.cluster())
                         .withBrokers(testedBrokers.size())
                         .withControllers(testedControllers.size())
-                        .withProperties(properties(testedBrokers, testedControllers)))
+                        .withProperties(properties))
                 .withTopics(topics)
                 .withWorkload(empty.workload()
                         .with(Workload.RATE, SENDS_PER_SECOND_AND_TOPIC * topics.size())
-                        .with(Workload.PRODUCER, producer)
-                        .with(Workload.CONSUMER, consumer));
+                        .with(Workload.PRODUCER, producer.values())
+                        .with(Workload.CONSUMER, consumer.values()));
         notes.scaled("one partition and " + SENDS_PER_SECOND_AND_TOPIC
                 + " sends per second for each topic; one producer," + " one consumer, and one partition of offsets");
-        return new Configuration(scenario, Map.of(), Set.of(), origins, notes.list());
+        return new Configuration(scenario, zonesOf(nodes), facts, origins, notes.list());
+    }
+
+    private Set<Property> storage() {
+        Set<Property> facts = EnumSet.noneOf(Property.class);
+        if (brokers.stream().anyMatch(Node::ephemeral)) {
+            facts.add(Property.EPHEMERAL_BROKERS);
+            notes.assumed("with ephemeral storage, every broker loses its disk whenever it fails or is restarted");
+        }
+        if (controllers.stream().anyMatch(node -> node.ephemeral() && !node.broker())) {
+            if (controllers.size() < 3) {
+                throw new ScenarioException(
+                        source,
+                        "one restart of a controller loses all topics, since its storage is ephemeral and the quorum has"
+                                + " fewer than three voters; give it persistent storage");
+            }
+            facts.add(Property.EPHEMERAL_CONTROLLERS);
+            notes.assumed("the controllers keep their disks; their storage is ephemeral, so replacing most of them at"
+                    + " once would lose all topics");
+        }
+        return facts;
+    }
+
+    private Set<Property> clients(DeclaredClient producer, DeclaredClient consumer) {
+        boolean transactions = deployment.producers.stream().anyMatch(DeclaredClient::transactional);
+        producer.requireProducer(transactions);
+        consumer.requireConsumer();
+        List.of(producer, consumer)
+                .forEach(client ->
+                        client.settings().forEach((name, value) -> origins.putIfAbsent(name, value.origin())));
+        if (!ClientDefaults.autoCommits(consumer.values())) {
+            notes.assumed("the consumer waits for its coordinator after every few polls, as a synchronous commit does");
+        }
+        if (producer.settings().isEmpty()) {
+            notes.assumed(
+                    "producers have the Java client's defaults, with acks=all; add their properties if they differ");
+        }
+        if (transactions) {
+            return Set.of(Property.TRANSACTIONS);
+        }
+        boolean stated = !producer.settings().isEmpty() || !consumer.settings().isEmpty();
+        return stated ? Set.of() : Set.of(Property.DEFAULT_CLIENT);
+    }
+
+    /** Notes each mention of a setting whose value is weaker than that of every tested client and topic. */
+    private void noteUntested(DeclaredClient producer, DeclaredClient consumer, List<TopicSpec> topics) {
+        deployment.mentions.forEach((risk, values) -> {
+            long tested = risk.isOfTopics()
+                    ? topics.stream()
+                            .mapToLong(topic -> weakness(risk, topic))
+                            .max()
+                            .orElse(0)
+                    : Math.max(producer.weakness(risk), consumer.weakness(risk));
+            for (DeclaredSetting value : values) {
+                long weakness = risk.weakness(value.value());
+                String remedy = risk.isOfTopics()
+                        ? "declare such a topic in a KafkaTopic, and add that file"
+                        : "assess that client without the others";
+                if (weakness > tested) {
+                    notes.untested(risk.setting + " at " + value.origin() + " was not tested; "
+                            + (weakness == Risk.UNKNOWN ? "write one of Kafka's values there" : remedy));
+                }
+            }
+        });
+    }
+
+    /** If the nodes differ in the default for a topic, the safest of them may be in effect. */
+    private long weakness(Risk risk, TopicSpec topic) {
+        if (risk == Risk.REPLICATION) {
+            return risk.weakness(Integer.toString(topic.replicationFactor()));
+        }
+        String ofKafka = KafkaDefinitions.BROKER.defaultOf(risk.setting).orElseThrow();
+        return deployment.nodes.stream()
+                .map(node -> node.find(risk.setting).map(DeclaredSetting::value).orElse(ofKafka))
+                .mapToLong(ofNode -> risk.weakness(topic.config().getOrDefault(risk.setting, ofNode)))
+                .min()
+                .orElse(0);
+    }
+
+    /** Numbers the nodes as a scenario does. */
+    static Map<Integer, Node> byId(List<Node> brokers, List<Node> separateControllers) {
+        Map<Integer, Node> byId = new TreeMap<>();
+        brokers.forEach(node -> byId.put(byId.size() + 1, node));
+        separateControllers.forEach(node -> byId.put(FIRST_CONTROLLER + byId.size() - brokers.size(), node));
+        return byId;
+    }
+
+    static Map<Integer, String> zonesOf(Map<Integer, Node> nodes) {
+        return nodes.entrySet().stream()
+                .filter(node -> !node.getValue().zone().isEmpty())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, node -> node.getValue().zone()));
     }
 
     /** A version such as {@code 3.9} stands for its last level. An old one lacks features such as eligible leaders. */
@@ -135,19 +215,6 @@ final class DeploymentScenario {
         Map<String, DeclaredSetting> tested = SettingFilter.tested(settings, known, notes);
         tested.forEach((name, setting) -> origins.putIfAbsent(name, setting.origin()));
         return tested;
-    }
-
-    private Map<String, String> client(
-            Map<String, DeclaredSetting> settings, KafkaDefinitions known, ConfigDef definition) {
-        Map<String, DeclaredSetting> tested = tested(settings, known);
-        tested.forEach((name, setting) -> new ConfigDef()
-                .define(definition.configKeys().get(name)).validate(Map.of(name, setting.value())).stream()
-                        .flatMap(checked -> checked.errorMessages().stream())
-                        .findFirst()
-                        .ifPresent(problem -> {
-                            throw setting.error(problem);
-                        }));
-        return SettingFilter.values(tested);
     }
 
     /** Returns one topic for each combination of the settings that decide a loss. */
@@ -173,6 +240,7 @@ final class DeploymentScenario {
                 throw topic.name().error("'" + name + "' is not a valid topic name");
             }
             int replicas = topic.replicas()
+                    .filter(count -> !count.value().equals("-1"))
                     .map(this::replicas)
                     .orElseGet(() -> lowestDefault(controllers).orElse(1));
             Map<String, String> config = SettingFilter.values(tested(topic.config(), KafkaDefinitions.TOPIC));
@@ -235,71 +303,115 @@ final class DeploymentScenario {
                 : Optional.empty();
     }
 
-    /** Prefers the combined nodes, and then the brokers whose settings, such as the rack, are still rare. */
-    private List<Node> testedBrokers(List<TopicSpec> topics) {
-        int limit = topics.stream().mapToInt(TopicSpec::replicationFactor).reduce(MAX_BROKERS, Math::max);
+    /**
+     * Returns the fewest controllers, but at least five, with which each zone's failure has its effect on the quorum.
+     */
+    private List<Node> testedControllers() {
+        Map<String, Long> all = countByZone(controllers);
+        List<Node> chosen = new ArrayList<>();
+        List<Node> others = new ArrayList<>(controllers);
+        while (!others.isEmpty()
+                && (chosen.size() < MAX_CONTROLLERS || !holdsQuorum(chosen).equals(holdsQuorum(controllers)))) {
+            Map<String, Long> taken = countByZone(chosen);
+            ToDoubleFunction<Node> share =
+                    node -> (double) taken.getOrDefault(node.zone(), 0L) / all.getOrDefault(node.zone(), 1L);
+            move(
+                    others,
+                    chosen,
+                    Comparator.comparingDouble(share).thenComparing(node -> -all.getOrDefault(node.zone(), 0L)));
+        }
+        if (others.isEmpty()) {
+            return controllers;
+        }
+        notes.scaled(chosen.size() + " of " + controllers.size() + " controllers");
+        return chosen;
+    }
+
+    /** Returns for each zone of some voters whether the others are no majority. */
+    private static Map<String, Boolean> holdsQuorum(List<Node> voters) {
+        Map<String, Boolean> holds = new HashMap<>();
+        countByZone(voters).forEach((zone, count) -> holds.put(zone, 2 * count >= voters.size()));
+        return holds;
+    }
+
+    private static Map<String, Long> countByZone(List<Node> nodes) {
+        return nodes.stream().collect(Collectors.groupingBy(Node::zone, Collectors.counting()));
+    }
+
+    private static void move(List<Node> from, List<Node> to, Comparator<Node> preference) {
+        Node next = from.stream().min(preference).orElseThrow();
+        from.remove(next);
+        to.add(next);
+    }
+
+    /** Begins with the tested combined nodes, and then prefers the brokers whose zone or settings are still rare. */
+    private List<Node> testedBrokers(List<TopicSpec> topics, List<Node> combined) {
+        List<Node> chosen = new ArrayList<>(combined);
+        List<Node> others = new ArrayList<>(brokers);
+        combined.forEach(others::remove);
+        Set<String> missingZones = new HashSet<>(countByZone(brokers).keySet());
+        missingZones.removeAll(countByZone(combined).keySet());
+        int limit = topics.stream()
+                .mapToInt(TopicSpec::replicationFactor)
+                .reduce(
+                        Math.max(MAX_BROKERS, combined.size() + Math.min(missingZones.size(), ClusterSize.MAX_ZONES)),
+                        Math::max);
         if (brokers.size() <= limit) {
-            return brokers;
+            chosen.addAll(others);
+            return chosen;
         }
         notes.scaled(limit + " of " + brokers.size() + " brokers");
-        List<Node> chosen = new ArrayList<>();
-        List<Node> others = new ArrayList<>(brokers);
         while (chosen.size() < limit) {
-            Node next = others.stream()
-                    .min(Comparator.<Node, Boolean>comparing(node -> !node.controller())
-                            .thenComparing(node -> chosen.stream()
-                                    .filter(other -> values(other).equals(values(node)))
-                                    .count()))
-                    .orElseThrow();
-            others.remove(next);
-            chosen.add(next);
+            Map<String, Long> taken = countByZone(chosen);
+            List<Map<String, String>> settings =
+                    chosen.stream().map(this::values).toList();
+            move(
+                    others,
+                    chosen,
+                    Comparator.<Node, Long>comparing(node -> taken.getOrDefault(node.zone(), 0L))
+                            .thenComparing(node -> Collections.frequency(settings, values(node))));
         }
         return chosen;
     }
 
     private Map<String, String> values(Node node) {
-        Map<String, String> values = SettingFilter.values(tested(node.settings(), KafkaDefinitions.BROKER));
-        if (!node.broker()) {
-            values.remove(RACK);
-        }
-        return values;
+        return SettingFilter.values(tested(node.settings(), KafkaDefinitions.BROKER));
     }
 
     /** Returns the properties of all nodes. One that differs between them keeps its node, as in {@code NAME@2}. */
-    private Map<String, String> properties(List<Node> testedBrokers, List<Node> testedControllers) {
-        boolean combined = controllers.stream().allMatch(Node::broker);
-        if (!combined && controllers.stream().anyMatch(Node::broker)) {
-            notes.assumed("all controllers have processes of their own, since only some share one with a broker");
-        }
+    private Map<String, String> properties(Map<Integer, Node> nodes, int testedBrokers, boolean transactions) {
         Map<Integer, Map<String, String>> byId = new TreeMap<>();
-        testedBrokers.forEach(node -> byId.put(byId.size() + 1, values(node)));
-        for (int i = 0; !combined && i < testedControllers.size(); i++) {
-            byId.put(FIRST_CONTROLLER + i, values(testedControllers.get(i)));
-        }
-        byId.forEach((id, values) -> {
+        nodes.forEach((id, node) -> {
+            Map<String, String> values = values(node);
+            if (id < FIRST_CONTROLLER && node.zones().setsRack()) {
+                values.put(Zones.RACK, node.zone());
+            }
             values.put("offsets.topic.num.partitions", "1");
-            fitOffsetsTopic(values, testedBrokers.size(), id < FIRST_CONTROLLER);
+            values.put("transaction.state.log.num.partitions", "1");
+            fit(values, "offsets.topic.replication.factor", testedBrokers, id, "no consumer group");
+            if (transactions) {
+                fit(values, "transaction.state.log.replication.factor", testedBrokers, id, "no transaction");
+                fit(values, "transaction.state.log.min.isr", testedBrokers, id, "no transaction");
+            }
+            byId.put(id, values);
         });
         Map<String, String> properties = new TreeMap<>();
         byId.forEach((id, values) -> values.forEach((name, value) -> properties.put(
                 byId.values().stream().allMatch(other -> value.equals(other.get(name))) ? name : name + "@" + id,
                 value)));
-        if (combined) {
-            properties.put("process.roles", "broker,controller");
-        }
         return properties;
     }
 
-    private void fitOffsetsTopic(Map<String, String> values, int available, boolean broker) {
-        int replicas = new DeclaredSetting(
-                        values.getOrDefault(OFFSETS_REPLICAS, "3"), origins.getOrDefault(OFFSETS_REPLICAS, ""))
-                .count(OFFSETS_REPLICAS);
+    /** Lowers a number of replicas of an internal topic to the available brokers. Without it, {@code what} starts. */
+    private void fit(Map<String, String> values, String name, int available, int id, String what) {
+        String value = values.getOrDefault(
+                name, KafkaDefinitions.BROKER.defaultOf(name).orElseThrow());
+        int replicas = new DeclaredSetting(value, origins.getOrDefault(name, "")).count(name);
         if (replicas > available) {
-            values.put(OFFSETS_REPLICAS, Integer.toString(available));
+            values.put(name, Integer.toString(available));
         }
-        if (broker && replicas > brokers.size()) {
-            notes.assumed(
-                    OFFSETS_REPLICAS + "=" + available + "; with " + replicas + ", no consumer group could start");
+        if (id < FIRST_CONTROLLER && replicas > brokers.size()) {
+            notes.assumed(name + "=" + available + "; with " + replicas + ", " + what + " could start");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.sunder.extension.assess.input;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -77,9 +78,25 @@ record KafkaImage(Vendor vendor, Optional<String> version) {
      * only if no variable configures it.
      */
     Map<String, String> defaults(boolean configured) {
+        Map<String, String> defaults = new TreeMap<>();
         if (!configured || vendor == Vendor.CONFLUENT_LOCAL) {
-            return Map.of("offsets.topic.replication.factor", "1", "process.roles", "broker,controller");
+            defaults.put("process.roles", "broker,controller");
         }
-        return vendor == Vendor.BITNAMI ? Map.of("offsets.topic.replication.factor", "1") : Map.of();
+        if (!defaults.isEmpty() || vendor == Vendor.BITNAMI) {
+            defaults.put("offsets.topic.replication.factor", "1");
+            defaults.put("transaction.state.log.replication.factor", "1");
+            defaults.put("transaction.state.log.min.isr", "1");
+        }
+        return defaults;
+    }
+
+    /** Returns where the image keeps the data if no setting says so. */
+    Optional<String> logDirectory() {
+        return switch (vendor) {
+            case APACHE -> Optional.of("/tmp/kafka-logs");
+            case BITNAMI -> Optional.of("/bitnami/kafka/data");
+            case CONFLUENT -> Optional.of("/var/lib/kafka/data");
+            case CONFLUENT_LOCAL, UNKNOWN -> Optional.empty();
+        };
     }
 }

@@ -15,6 +15,17 @@ final class Notes {
     private final Set<Note> notes = new LinkedHashSet<>();
     private final Map<String, Set<String>> ignoredByReason = new TreeMap<>();
 
+    /** See {@link Note.Kind#UNTESTED} for the form of the text. */
+    void untested(String text) {
+        notes.add(new Note(Note.Kind.UNTESTED, text));
+    }
+
+    /** Describes a source of settings that could not be read. Its value is its name. */
+    static String unread(DeclaredSetting source) {
+        return (source.isFromVariable() ? "a file" : source.value()) + ", named at " + source.origin()
+                + ", could not be read; put it into that file's folder, or add it to the files as a ConfigMap";
+    }
+
     void assumed(String text) {
         notes.add(new Note(Note.Kind.ASSUMED, text));
     }

@@ -3,13 +3,11 @@ package io.sunder.extension.assess.input;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.error.ScenarioException;
-import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,133 +15,110 @@ import java.util.stream.Stream;
 final class PropertiesFiles {
 
     private static final Set<String> OF_NODES =
-            Set.of("process.roles", "node.id", "broker.id", "log.dirs", "listeners", "zookeeper.connect");
+            Set.of("process.roles", "node.id", "broker.id", "log.dirs", "zookeeper.connect");
 
-    /** The endings of the names that other libraries and frameworks give to the settings that decide a loss. */
-    private static final String DECISIVE = "(?i).*[._-](acks|enable[._-]idempotence|min[._-]insync[._-]replicas)";
+    private static final int USUAL_COUNT = 3;
 
     private final DeclaredCluster deployment;
+    private final ClusterSize size;
     private final List<Node> nodes = new ArrayList<>();
 
-    PropertiesFiles(DeclaredCluster deployment) {
+    PropertiesFiles(DeclaredCluster deployment, ClusterSize size) {
         this.deployment = deployment;
+        this.size = size;
     }
 
-    /** Returns the properties in a text, each with its line. The last one of a name counts, as in Kafka. */
-    static Map<String, DeclaredSetting> parse(String file, String text) {
-        Map<String, DeclaredSetting> settings = new LinkedHashMap<>();
-        List<String> lines = text.lines().toList();
-        int next = 0;
-        while (next < lines.size()) {
-            int first = next++;
-            boolean comment = lines.get(first).matches("\\s*[#!].*");
-            while (!comment && next < lines.size() && isContinued(lines.get(next - 1))) {
-                next++;
-            }
-            String origin = file + ":" + (first + 1);
-            Properties one = new Properties();
-            try {
-                one.load(new StringReader(String.join("\n", lines.subList(first, next))));
-            } catch (IOException | IllegalArgumentException e) {
-                throw new ScenarioException(origin, "not a property: " + e.getMessage());
-            }
-            one.stringPropertyNames()
-                    .forEach(name -> settings.put(name, new DeclaredSetting(one.getProperty(name), origin)));
-        }
-        return settings;
-    }
-
-    private static boolean isContinued(String line) {
-        return (line.length() - line.replaceFirst("\\\\++$", "").length()) % 2 == 1;
-    }
-
-    static boolean configuresNode(String name) {
-        return OF_NODES.contains(name);
+    /** Returns whether a file with these names is a node's. That of a managed cluster has no role or address. */
+    static boolean configuresNode(Set<String> names) {
+        Set<String> ofBroker = KafkaDefinitions.BROKER.names();
+        boolean hasClientName = names.stream()
+                .anyMatch(name -> !ofBroker.contains(name)
+                        && SettingName.of(name)
+                                .filter(found -> found.prefix().isEmpty()
+                                        || found.prefix().startsWith("spring"))
+                                .isPresent());
+        return names.stream()
+                .anyMatch(name -> OF_NODES.contains(name)
+                        || (!hasClientName
+                                && ofBroker.contains(name)
+                                && !KafkaDefinitions.PRODUCER.names().contains(name)
+                                && !KafkaDefinitions.CONSUMER.names().contains(name)));
     }
 
     /** Adds a file, and returns false if it has no setting of Kafka. */
-    boolean add(String file, String text) {
-        Map<String, DeclaredSetting> settings = parse(file, text);
-        if (settings.keySet().stream().anyMatch(PropertiesFiles::configuresNode)) {
-            nodes.add(Node.of(settings, file + ":1"));
-            return true;
-        }
-        Set<String> ofProducer = KafkaDefinitions.PRODUCER.names();
-        Set<String> ofConsumer = KafkaDefinitions.CONSUMER.names();
-        settings.forEach((name, setting) -> {
-            if (name.matches(DECISIVE)
-                    || (KafkaDefinitions.BROKER.names().contains(name)
-                            && !name.matches("(ssl|sasl)\\..*")
-                            && !ofProducer.contains(name)
-                            && !ofConsumer.contains(name))) {
-                throw setting.error(name + " is not a setting of Kafka's Java client; use that client's names, such as"
-                        + " acks, or add process.roles if the file configures a node");
+    boolean add(InputText file) {
+        Map<String, DeclaredSetting> settings = file.properties();
+        if (!configuresNode(settings.keySet())) {
+            boolean hasClient = new ApplicationSettings(deployment).add(settings, true);
+            if (settings.keySet().stream().noneMatch(name -> name.startsWith("spring."))) {
+                settings.keySet().removeIf(name -> SettingName.of(name).isPresent());
+                SettingFilter.tested(settings, KafkaDefinitions.PRODUCER, deployment.notes);
             }
-        });
-        if (settings.keySet().stream().noneMatch(name -> ofProducer.contains(name) || ofConsumer.contains(name))) {
-            return false;
+            return hasClient;
         }
-        boolean produces =
-                settings.keySet().stream().anyMatch(name -> ofProducer.contains(name) && !ofConsumer.contains(name));
-        boolean consumes =
-                settings.keySet().stream().anyMatch(name -> ofConsumer.contains(name) && !ofProducer.contains(name));
-        if (!produces && !consumes) {
-            deployment.notes.assumed(file + " configures both the producer and the consumer");
+        if (!settings.containsKey("process.roles") && !settings.containsKey("zookeeper.connect")) {
+            settings.put("process.roles", new DeclaredSetting("broker", file.origin()));
+            deployment.notes.assumed(file.source() + " configures brokers, and what it omits has Kafka's default; a"
+                    + " managed service may have others, so add those to the file");
         }
-        settings.forEach((name, setting) -> {
-            boolean unknown = !ofProducer.contains(name) && !ofConsumer.contains(name);
-            if ((produces || !consumes) && (unknown || ofProducer.contains(name))) {
-                put(deployment.producer, name, setting);
-            }
-            if ((consumes || !produces) && ofConsumer.contains(name)) {
-                put(deployment.consumer, name, setting);
-            } else if (unknown && consumes && !produces) {
-                put(deployment.consumer, name, setting);
-            }
-        });
+        nodes.add(Node.of(settings, file.origin()).with(size.zones().isPresent() ? Zones.ANY_RACK : Zones.UNKNOWN));
         return true;
-    }
-
-    private static void put(Map<String, DeclaredSetting> client, String name, DeclaredSetting setting) {
-        DeclaredSetting other = client.put(name, setting);
-        if (other != null && !other.value().equals(setting.value())) {
-            throw setting.error(name + " has another value at " + other.origin() + "; assess one client at a time");
-        }
     }
 
     /** Adds the nodes of all files, and those that they refer to but that have no file. */
     void finish() {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        int voters = nodes.stream().mapToInt(PropertiesFiles::voters).max().orElseThrow();
-        List<Node> controllers = nodes.stream().filter(Node::controller).toList();
-        if (controllers.size() < voters) {
-            Node model = controllers.isEmpty() ? new Node(false, true, false, Map.of()) : controllers.get(0);
-            deployment.notes.assumed("the quorum has " + voters + " voters; those without a file have "
-                    + (controllers.isEmpty() ? "Kafka's defaults" : "the settings of the first"));
-            Stream.generate(() -> model)
-                    .limit((long) voters - controllers.size())
-                    .forEach(nodes::add);
-        }
-        List<Node> brokers = nodes.stream().filter(Node::broker).toList();
-        if (brokers.size() == 1 && !brokers.get(0).controller()) {
-            Node model = brokers.get(0);
-            int count = Stream.of("default.replication.factor", "offsets.topic.replication.factor")
-                    .flatMap(name -> model.find(name).map(setting -> setting.count(name)).stream())
-                    .reduce(Math::max)
-                    .orElse(3);
-            deployment.notes.assumed("the only file of a broker stands for " + count + ", by its replication factors");
-            Stream.generate(() -> model).limit(Math.max(0, count - 1)).forEach(nodes::add);
+        Optional<Node> broker = nodes.stream().filter(Node::broker).findFirst();
+        if (broker.isPresent()) {
+            addControllers(broker.get());
+            addBrokers(broker.get());
+        } else if (size.brokers().isPresent()) {
+            throw new ScenarioException(
+                    "--brokers", "applies only to the properties of a broker; other files state the number");
         }
         deployment.nodes.addAll(nodes);
     }
 
-    private static int voters(Node node) {
-        return Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
-                .flatMap(name -> node.find(name).map(setting -> setting.resolved(name)).stream())
-                .mapToInt(setting -> setting.value().split(",").length)
+    private void addControllers(Node broker) {
+        List<Node> controllers = nodes.stream().filter(Node::controller).toList();
+        int voters = nodes.stream()
+                .flatMap(node -> Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
+                        .flatMap(name -> node.find(name).map(setting -> setting.resolved(name)).stream()))
+                .mapToInt(setting -> Math.min(setting.value().split(",").length, DeclaredCluster.MAX_REPLICAS))
                 .max()
-                .orElse(1);
+                .orElse(controllers.isEmpty() ? USUAL_COUNT : 1);
+        if (controllers.size() < voters) {
+            deployment.notes.assumed(
+                    "the quorum has " + voters + " voters; those without a file have the settings of the "
+                            + (controllers.isEmpty() ? "brokers" : "first"));
+            Node model = controllers.isEmpty()
+                    ? new Node(false, true, false, Zones.UNKNOWN, broker.settings()).withoutRack()
+                    : copyOf(controllers.get(0), controllers.get(0).broker(), true);
+            nodes.addAll(Collections.nCopies(voters - controllers.size(), model));
+        }
+    }
+
+    private void addBrokers(Node model) {
+        int present = Math.toIntExact(nodes.stream().filter(Node::broker).count());
+        int count = size.brokers().orElse(present);
+        if (count < present) {
+            throw new ScenarioException("--brokers", "the files already describe " + present + " brokers");
+        } else if (size.brokers().isEmpty() && present == 1 && !model.controller()) {
+            count = Math.max(
+                    replicas(model, "default.replication.factor", 1),
+                    replicas(model, "offsets.topic.replication.factor", USUAL_COUNT));
+            deployment.notes.assumed("the only file of a broker stands for " + count
+                    + ", by its replication factors; --brokers and --zones state the numbers");
+        }
+        nodes.addAll(Collections.nCopies(Math.max(0, count - present), copyOf(model, true, false)));
+    }
+
+    private static int replicas(Node node, String name, int ifAbsent) {
+        return node.find(name).map(setting -> setting.count(name)).orElse(ifAbsent);
+    }
+
+    /** The rack in the file of one node says that the others have racks too, but not which. */
+    private static Node copyOf(Node model, boolean broker, boolean controller) {
+        Zones zones = model.find(Zones.RACK).isPresent() ? Zones.ANY_RACK : model.zones();
+        return new Node(broker, controller, false, zones, model.settings()).withoutRack();
     }
 }

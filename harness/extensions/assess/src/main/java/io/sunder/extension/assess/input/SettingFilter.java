@@ -37,12 +37,19 @@ final class SettingFilter {
                     ".*(\\.threads(\\..*)?|\\.(dedupe|load)\\.buffer\\.size)|log\\.preallocate|preallocate"),
             new Exclusion("scaled down to one partition", "num\\.partitions"),
             new Exclusion("tiered storage", "(log\\.)?(remote|local)\\..*"),
-            new Exclusion(
-                    "transactions", "transactional\\.id|transaction\\.(timeout\\.ms|two\\.phase\\.commit\\.enable)"),
-            new Exclusion(
-                    "settings on which the checks depend",
-                    "auto\\.offset\\.reset|(allow\\.)?auto\\.create\\.topics.*"));
+            new Exclusion("transactions", "transactional\\.id|transaction\\.two\\.phase\\.commit\\.enable"),
+            new Exclusion("settings on which the checks depend", "(allow\\.)?auto\\.create\\.topics.*"));
 
+    /** Features that decide where the records are kept, and that no run has. */
+    private static final Pattern UNTESTABLE = Pattern.compile(
+            "(remote\\.(log\\.storage\\.system|storage)|confluent\\.tier)\\.enable=(?i:true)|confluent\\.(log\\.)?placement\\.constraints=.+");
+
+    /** The values that are kept even if they come from a variable. Any other may be a secret. */
+    private static final Pattern NO_SECRET = Pattern.compile("(?i)-?[\\d.]{1,20}|true|false|all|earliest|latest|none"
+            + "|classic|consumer|read_(un)?committed|producer|uncompressed|gzip|snappy|lz4|zstd|(Create|LogAppend)Time"
+            + "|(compact|delete)(, ?(compact|delete))?");
+
+    private static final String WITHOUT_VALUE = "settings without a value";
     private static final int MAX_NAME_LENGTH = 200;
 
     private SettingFilter() {}
@@ -51,10 +58,28 @@ final class SettingFilter {
     static Map<String, DeclaredSetting> tested(
             Map<String, DeclaredSetting> settings, KafkaDefinitions known, Notes notes) {
         Map<String, DeclaredSetting> tested = new LinkedHashMap<>();
-        settings.forEach((name, setting) -> whyIgnored(name, setting, known)
-                .ifPresentOrElse(
-                        reason -> notes.ignored(printable(name, setting), reason), () -> tested.put(name, setting)));
+        settings.forEach((name, setting) -> {
+            if (UNTESTABLE.matcher(name + "=" + setting.value()).matches()) {
+                notes.untested(untestable(name, setting.origin()));
+            }
+            // The name of an option can come from a variable too.
+            boolean secret =
+                    !known.names().contains(name) && setting.withValue(name).isFromVariable();
+            whyIgnored(name, setting, known)
+                    .ifPresentOrElse(
+                            reason -> notes.ignored(
+                                    secret ? "a setting from a variable" : printable(name, setting), reason),
+                            () -> tested.put(name, setting));
+        });
         return tested;
+    }
+
+    static String untestable(String name, String origin) {
+        return name + " at " + origin + " cannot be tested; assess a copy without it, for the records on local disks";
+    }
+
+    static boolean isTested(String name, KafkaDefinitions known) {
+        return whyIgnored(name, new DeclaredSetting("", ""), known).equals(Optional.of(WITHOUT_VALUE));
     }
 
     /** A line that continues a certificate or a password is read as a name, usually without a value. */
@@ -80,13 +105,16 @@ final class SettingFilter {
         }
         Map<String, String> one = Map.of(name, setting.resolved(name).value());
         if (setting.value().isEmpty()) {
-            return Optional.of("settings without a value");
+            return Optional.of(WITHOUT_VALUE);
         }
         boolean harmless = Privilege.ofSettings("", one).isEmpty()
                 && SecretSettings.masked(one).equals(one);
         if (!hasTypeOf(known.defaultOf(name).orElse(""), name, setting.value())) {
             throw setting.error(
                     name + " has a value that Kafka would reject; note that a comment needs a line of its own");
+        }
+        if (setting.isFromVariable() && !NO_SECRET.matcher(setting.value()).matches()) {
+            return Optional.of("texts from variables, which may be secrets");
         }
         return harmless ? Optional.empty() : Optional.of("classes");
     }

@@ -4,6 +4,7 @@ import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.extension.assess.input.DeclaredCluster.Topic;
 import io.sunder.harness.io.yaml.YamlValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,6 @@ import java.util.Optional;
  */
 final class StrimziResources {
 
-    private static final List<String> USUAL_ZONES = List.of("zone-a", "zone-b", "zone-c");
-    private static final int MAX_POOL_SIZE = 1_000;
-
     private final DeclaredCluster deployment;
     private final List<YamlValue> clusters = new ArrayList<>();
     private final List<YamlValue> pools = new ArrayList<>();
@@ -27,25 +25,15 @@ final class StrimziResources {
         this.deployment = deployment;
     }
 
-    static boolean isResource(YamlValue document) {
-        return YamlPath.find(document, "apiVersion").isPresent()
-                && YamlPath.find(document, "kind").isPresent();
-    }
-
-    void add(YamlValue resource) {
-        String kind = YamlPath.text(resource, "kind");
-        switch (YamlPath.text(resource, "apiVersion").startsWith("kafka.strimzi.io/") ? kind : "") {
+    /** Adds a resource, and returns false if it is of another kind. */
+    boolean add(YamlValue resource) {
+        boolean ofStrimzi = YamlPath.text(resource, "apiVersion").startsWith("kafka.strimzi.io/");
+        return switch (ofStrimzi ? YamlPath.text(resource, "kind") : "") {
             case "Kafka" -> clusters.add(resource);
             case "KafkaNodePool" -> pools.add(resource);
             case "KafkaTopic" -> topics.add(resource);
-            default -> {
-                if (kind.equals("List")) {
-                    YamlPath.items(resource, "items").forEach(this::add);
-                } else {
-                    deployment.notes.ignored(kind, "other resources");
-                }
-            }
-        }
+            default -> false;
+        };
     }
 
     /** Adds the nodes and topics of all resources. */
@@ -93,6 +81,9 @@ final class StrimziResources {
                 .ifPresent(deployment.versions::add);
         deployment.metadataVersion =
                 YamlPath.find(cluster, "spec", "kafka", "metadataVersion").map(DeclaredSetting::of);
+        YamlPath.find(cluster, "spec", "kafka", "tieredStorage")
+                .ifPresent(tiers ->
+                        deployment.notes.untested(SettingFilter.untestable("tieredStorage", tiers.location())));
         pools.stream().filter(this::belongsToCluster).forEach(pool -> addPool(pool, cluster));
     }
 
@@ -104,19 +95,19 @@ final class StrimziResources {
             throw DeclaredSetting.at(pool).error("this pool's spec.roles must be broker, controller or both");
         }
         int count = YamlPath.find(pool, "spec", "replicas")
-                .map(replicas -> replicas.integer(0, MAX_POOL_SIZE))
+                .map(replicas -> replicas.integer(0, DeclaredCluster.MAX_REPLICAS))
                 .orElseThrow(() -> DeclaredSetting.at(pool).error("this pool has no spec.replicas"));
-        boolean ephemeral = isEphemeral(pool);
-        List<DeclaredSetting> zones = zones(pool, cluster);
-        for (int i = 0; i < count; i++) {
-            Map<String, DeclaredSetting> settings = settings(YamlPath.entries(cluster, "spec", "kafka", "config"));
-            if (!zones.isEmpty() && roles.contains("broker")) {
-                int brokers = Math.toIntExact(
-                        deployment.nodes.stream().filter(Node::broker).count());
-                settings.put("broker.rack", zones.get(brokers % zones.size()));
-            }
-            deployment.nodes.add(new Node(roles.contains("broker"), roles.contains("controller"), ephemeral, settings));
-        }
+        Zones zones = Zones.ofPod(
+                YamlPath.find(pool, "spec", "template", "pod")
+                        .or(() -> YamlPath.find(cluster, "spec", "kafka", "template", "pod")),
+                YamlPath.find(cluster, "spec", "kafka", "rack").map(rack -> YamlPath.text(rack, "topologyKey")));
+        Node node = new Node(
+                roles.contains("broker"),
+                roles.contains("controller"),
+                isEphemeral(pool),
+                zones,
+                settings(YamlPath.entries(cluster, "spec", "kafka", "config")));
+        deployment.nodes.addAll(Collections.nCopies(count, node));
     }
 
     private boolean isEphemeral(YamlValue pool) {
@@ -127,38 +118,6 @@ final class StrimziResources {
         return YamlPath.text(pool, "spec", "storage", "type").equals("ephemeral")
                 || volumes.stream()
                         .anyMatch(volume -> YamlPath.text(volume, "type").equals("ephemeral"));
-    }
-
-    /** Returns the zones of a pool; none unless the cluster is aware of racks. Only a node affinity names them. */
-    private List<DeclaredSetting> zones(YamlValue pool, YamlValue cluster) {
-        Optional<YamlValue> rack = YamlPath.find(cluster, "spec", "kafka", "rack");
-        if (rack.isEmpty()) {
-            return List.of();
-        }
-        String key = YamlPath.text(rack.get(), "topologyKey");
-        List<DeclaredSetting> named = YamlPath.find(pool, "spec", "template", "pod")
-                .or(() -> YamlPath.find(cluster, "spec", "kafka", "template", "pod"))
-                .stream()
-                .flatMap(pod -> YamlPath.items(
-                        pod,
-                        "affinity",
-                        "nodeAffinity",
-                        "requiredDuringSchedulingIgnoredDuringExecution",
-                        "nodeSelectorTerms")
-                        .stream())
-                .flatMap(term -> YamlPath.items(term, "matchExpressions").stream())
-                .filter(match -> YamlPath.text(match, "key").equals(key)
-                        && YamlPath.text(match, "operator").equals("In"))
-                .flatMap(match -> YamlPath.items(match, "values").stream())
-                .map(DeclaredSetting::of)
-                .toList();
-        if (!named.isEmpty()) {
-            return named;
-        }
-        deployment.notes.assumed("the nodes are spread over three zones; a node affinity can name others");
-        return USUAL_ZONES.stream()
-                .map(DeclaredSetting.at(rack.get())::withValue)
-                .toList();
     }
 
     private static Map<String, DeclaredSetting> settings(Map<String, YamlValue> config) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Looks up values in the YAML of other tools, in which most keys are optional and mappings may be merged. */
 final class YamlPath {
@@ -13,6 +14,8 @@ final class YamlPath {
 
     /** Merging recurses, so a long chain of merge keys would exhaust the stack. */
     private static final int MAX_MERGE_DEPTH = 10;
+
+    private static final int MAX_PATH_LENGTH = 1_000;
 
     private YamlPath() {}
 
@@ -36,6 +39,23 @@ final class YamlPath {
 
     static Map<String, YamlValue> entries(YamlValue root, String... keys) {
         return find(root, keys).map(map -> merged(map, 0)).orElse(Map.of());
+    }
+
+    /** Returns all scalars in a value by their paths, such as {@code spring.kafka.producer.acks}, after a prefix. */
+    static Map<String, DeclaredSetting> flattened(String prefix, YamlValue root) {
+        Map<String, DeclaredSetting> scalars = new LinkedHashMap<>();
+        String parent = prefix.isEmpty() ? "" : prefix + ".";
+        if (prefix.length() > MAX_PATH_LENGTH) {
+            throw root.error("it is nested too deeply");
+        } else if (root.isMap()) {
+            entries(root).forEach((key, value) -> scalars.putAll(flattened(parent + key, value)));
+        } else if (root.isList()) {
+            List<YamlValue> items = root.list();
+            IntStream.range(0, items.size()).forEach(i -> scalars.putAll(flattened(parent + i, items.get(i))));
+        } else {
+            scalars.put(prefix, DeclaredSetting.of(root));
+        }
+        return scalars;
     }
 
     static boolean isNull(YamlValue value) {

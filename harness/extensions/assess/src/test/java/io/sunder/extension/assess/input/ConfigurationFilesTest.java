@@ -8,23 +8,19 @@ import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.run.plan.Privileges;
 import io.sunder.harness.scenario.Racks;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioFile;
-import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class ConfigurationFilesTest {
+class ConfigurationFilesTest extends InputFixture {
 
     private static final String NODE = "process.roles=broker,controller\ncontroller.quorum.voters=1@a:1,2@b:1,3@c:1\n";
 
@@ -35,26 +31,6 @@ class ConfigurationFilesTest {
             spec:
               kafka: {version: 4.1.0, metadataVersion: 3.9-IV0, rack: {topologyKey: zone}, config: {min.insync.replicas: 2}}
             """;
-
-    private final List<Path> files = new ArrayList<>();
-
-    @TempDir
-    private Path directory;
-
-    private void add(String name, String text) throws IOException {
-        files.add(Files.writeString(directory.resolve(name), text));
-    }
-
-    private Configuration read() {
-        Configuration read = ConfigurationFiles.read(files, Optional.empty());
-        assertThat(ScenarioFile.parse("written", ScenarioWriter.text(read.scenario())))
-                .isEqualTo(read.scenario());
-        return read;
-    }
-
-    private static List<String> notes(Configuration configuration) {
-        return configuration.notes().stream().map(Note::text).toList();
-    }
 
     private static String pool(String spec) {
         return "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nspec: {" + spec + "}\n";
@@ -100,7 +76,88 @@ class ConfigurationFilesTest {
         assertThat(read.has(Configuration.Property.EPHEMERAL_BROKERS))
                 .as("only the controllers' storage is")
                 .isFalse();
+        assertThat(read.has(Configuration.Property.EPHEMERAL_CONTROLLERS)).isTrue();
         assertThat(notes(read)).contains("6 of 12 brokers");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a, b    | 4 | a:1 b:1 witness:1 | a b a b     | a b witness
+            a, b, c | 3 | a:3               | a b c       | a a a
+            a, b, c | 9 | a:4 b:2 c:1       | a b c a b c | a b c a a
+            a, b    | 2 | a:3 b:3           | a b         | a a a b b b
+            a, b    | 2 | :3                | a b         | a b a
+            """)
+    void everyNodeHasItsZone(String zones, int brokers, String controllers, String ofBrokers, String ofControllers)
+            throws IOException {
+        add("kafka.yaml", KAFKA + poolInZone(zones, brokers));
+        for (String pool : controllers.split(" ", -1)) {
+            String[] parts = pool.split(":", 2);
+            add(
+                    "pool-" + parts[0],
+                    poolInZone(parts[0], Integer.parseInt(parts[1])).replace("broker", "controller"));
+        }
+
+        Configuration read = read();
+
+        assertThat(zones(read)).isEqualTo(ofBrokers + " " + ofControllers);
+        assertThat(read.zones()).containsKey(101);
+        assertThat(String.join(" ", Racks.of(read.scenario()))).isEqualTo(ofBrokers);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodeSelector: {topology.kubernetes.io/zone: a}                          | a a a
+            topologySpreadConstraints: [{topologyKey: topology.kubernetes.io/zone}] | zone-a zone-b zone-c
+            topologySpreadConstraints: [{topologyKey: kubernetes.io/hostname}]      | ''
+            """)
+    void zonesWithoutRackAwarenessSetNoRack(String pod, String zones) throws IOException {
+        add(
+                "kafka.yaml",
+                KAFKA.replace("rack: {topologyKey: zone}, ", "")
+                        + pool("roles: [broker, controller], replicas: 3, template: {pod: {" + pod + "}}"));
+
+        assertThat(zones(read())).isEqualTo(zones);
+        assertThat(Racks.of(read().scenario())).containsOnly("");
+    }
+
+    @Test
+    void aScenarioHasTheZonesOfItsRacks() throws IOException {
+        add("a.yaml", "name: a\nbrokers: 2\ncontrollers: 3\nracks: [a, b]\ntopics: [{name: t, replication-factor: 2}]");
+
+        assertThat(ConfigurationFiles.read(files, Optional.empty()).zones())
+                .isEqualTo(Map.of(1, "a", 2, "b", 101, "a", 102, "b", 103, "a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "process.roles=broker"})
+    void theControllersOfAManagedClusterHaveTheSettingsOfItsBrokers(String roles) throws IOException {
+        add("broker.properties", "default.replication.factor=3\nmin.insync.replicas=2\n" + roles);
+
+        Configuration read =
+                ConfigurationFiles.read(files, Optional.empty(), new ClusterSize(Optional.of(4), Optional.of(2)));
+
+        assertThat(zones(read)).isEqualTo("zone-a zone-b zone-a zone-b zone-a zone-b zone-a");
+        assertThat(Racks.of(read.scenario())).containsExactly("zone-a", "zone-b", "zone-a", "zone-b");
+        assertThat(read.scenario().cluster().properties()).containsEntry("min.insync.replicas", "2");
+        assertThat(read.scenario().topics().get(0).replicationFactor()).isEqualTo(3);
+        assertThat(read().scenario().cluster().brokers()).isEqualTo(3);
+        assertThat(read().zones()).isEmpty();
+    }
+
+    @Test
+    void theRackOfOneBrokerIsNotThatOfItsCopies() throws IOException {
+        add("broker.properties", "process.roles=broker\nbroker.rack=east");
+
+        assertThat(Racks.of(read().scenario())).doesNotHaveDuplicates().hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void tieredStorageIsUntested(boolean enabled, int notes) throws IOException {
+        add("server.properties", NODE + "remote.log.storage.system.enable=" + enabled);
+
+        assertThat(untested(read())).hasSize(notes);
     }
 
     @Test
@@ -171,14 +228,6 @@ class ConfigurationFilesTest {
         assertThat(scenario.topics()).containsExactly(new TopicSpec("paid", 1, 1, List.of(), Map.of()));
         assertThat(scenario.workload().get(Workload.PRODUCER)).containsEntry("acks", "1");
     }
-
-    private static final String THREE_NODES = """
-            x-node: &node {environment: {KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_DEFAULT_REPLICATION_FACTOR: 3}}
-            services:
-              one: *node
-              two: *node
-              three: *node
-            """;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -276,18 +325,17 @@ class ConfigurationFilesTest {
             a.properties | process.roles=broker,controller\\nmin.insync.replicas=${env:ISR} | a.properties:2: min.insync.replicas depends on a variable
             a.properties | process.roles=broker,controller\\nmin.insync.replicas=2 # safe | a.properties:2: min.insync.replicas has a value that Kafka would reject
             a.properties | process.roles=broker,controller\\ndefault.replication.factor=3 | a.properties:2: a replication factor of 3 needs as many brokers
-            a.properties | linger.ms=5\\nrequest.required.acks=1 | a.properties:2: request.required.acks is not a setting of Kafka's Java client
+            a.properties | linger.ms=5\\nacks=2 | a.properties:2: acks has a value
             a.properties | process.roles=broker,controller\\nlog.retention.hours=7d | a.properties:2: log.retention.hours has a value
-            a.yaml | services:\\n  k: {command: 'kafka-configs --alter'} | a.yaml:2: Sunder does not follow changes
             a.properties | acks=1 | the files describe no broker
             a.txt | hello | a.txt:1: unknown format
-            a.yaml | replicaCount: 3 | a.yaml:1: unknown format
+            a.yaml | controller: {replicaCount: 3}\\nextraConfig: min.insync.replicas=2 | run 'helm template NAME CHART --version VERSION -f
             a.yaml | kind: Kafka\\nreplicas: {{ .Values.replicas }} | a.yaml:2: this is a template of Helm
             a.yaml | apiVersion: kafka.strimzi.io/v1beta2\\nkind: Kafka\\nspec: {zookeeper: {replicas: 3}} | a.yaml:3: this cluster uses ZooKeeper
             a.yaml | services:\\n  k: {image: 'apache/kafka:${TAG}'} | a.yaml:2: the version depends on a variable
             a.yaml | services:\\n  k: {image: 'bitnami/kafka:3.1.2'} | a.yaml:2: Sunder cannot run Kafka 3.1.2
-            a.yaml | services:\\n  k: {image: apache/kafka, volumes: ['./server.properties:/x']} | a.yaml:2: the mounted file
-            a.yaml | services:\\n  k: {image: apache/kafka, env_file: kafka.env} | a.yaml:2: the env_file
+            a.yaml | services:\\n  k: {image: apache/kafka, volumes: ['./server.properties:/x']} | a.yaml:2: server.properties, named at
+            a.yaml | services:\\n  k: {image: apache/kafka, env_file: kafka.env} | a.yaml:2: kafka.env, named at
             a.yaml | name: a\\nworkload: {name: log, client: ./evil} | runs no program
             """)
     void whatCannotBeTestedIsRefusedWithItsLine(String name, String text, String error) throws IOException {
