@@ -1,6 +1,6 @@
 package io.sunder.harness.report;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.cluster.evidence.ServerLogs;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.GuaranteeText.counted;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.AffectedVersions;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.KnownBug;

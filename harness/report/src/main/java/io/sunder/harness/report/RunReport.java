@@ -2,7 +2,7 @@ package io.sunder.harness.report;
 
 import static io.sunder.harness.report.ReportSeries.ms;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.cluster.evidence.ReplicaDump;
 import io.sunder.harness.diagnosis.Clues;
 import io.sunder.harness.diagnosis.Signatures;

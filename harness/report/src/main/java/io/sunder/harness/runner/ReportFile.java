@@ -1,6 +1,6 @@
 package io.sunder.harness.runner;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.report.ReportPreparation;

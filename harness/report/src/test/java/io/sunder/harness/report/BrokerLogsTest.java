@@ -3,8 +3,8 @@ package io.sunder.harness.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sunder.harness.cluster.evidence.BrokerLogs;
-import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
+import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.HistoryImport;
 import io.sunder.histories.history.read.HistorySource;

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 
 /** Finds the changes of replicas and the important lines in server logs. Not thread-safe. */
-final class LogParser {
+public final class LogParser {
     private static final int MAX_LINE_CHARS = 400;
 
     /** Some patterns take cubic time, and an imported log may have any line. */
@@ -27,7 +27,8 @@ final class LogParser {
     private final BiConsumer<PartitionName, LoggedChange> events;
     private final Set<String> seenWarnings = new HashSet<>();
 
-    LogParser(LogPatterns patterns, BiConsumer<PartitionName, LoggedChange> events) {
+    /** Creates a parser that passes the changes of replicas to {@code events}. */
+    public LogParser(LogPatterns patterns, BiConsumer<PartitionName, LoggedChange> events) {
         this.patterns = patterns;
         this.events = events;
     }
@@ -39,7 +40,7 @@ final class LogParser {
      * @param textStart the position after the line's timestamp
      * @return the shortened text without secrets, if the line is worth keeping
      */
-    Optional<String> parse(int node, long ms, String rawLine, int textStart) {
+    public Optional<String> parse(int node, long ms, String rawLine, int textStart) {
         String line = head(rawLine, MAX_LINE_CHARS);
         String text = line.substring(Math.min(textStart, line.length()));
         long nanos = TimeUnit.MILLISECONDS.toNanos(ms);
@@ -55,7 +56,7 @@ final class LogParser {
     }
 
     /** Returns whether a line is one of the target's messages that are always kept. */
-    boolean isImportant(String line) {
+    public boolean isImportant(String line) {
         return patterns.important().stream()
                 .anyMatch(pattern -> pattern.matcher(line).find());
     }

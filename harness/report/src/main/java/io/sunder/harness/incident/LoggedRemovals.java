@@ -1,6 +1,6 @@
-package io.sunder.harness.cluster.evidence;
+package io.sunder.harness.incident;
 
-import io.sunder.harness.cluster.evidence.LoggedRemoval.Way;
+import io.sunder.harness.incident.LoggedRemoval.Way;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.LoggedChange.RoleChange;

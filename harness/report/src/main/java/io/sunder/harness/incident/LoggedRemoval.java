@@ -1,4 +1,4 @@
-package io.sunder.harness.cluster.evidence;
+package io.sunder.harness.incident;
 
 import io.sunder.histories.history.event.LoggedChange.RoleChange;
 import java.time.Instant;

@@ -1,7 +1,8 @@
-package io.sunder.harness.cluster.evidence;
+package io.sunder.harness.incident;
 
 import io.sunder.harness.broker.LogPatterns;
-import io.sunder.harness.cluster.evidence.LoggedLeaders.LoggedState;
+import io.sunder.harness.cluster.evidence.LogParser;
+import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;

@@ -1,4 +1,4 @@
-package io.sunder.harness.cluster.evidence;
+package io.sunder.harness.incident;
 
 import java.time.DateTimeException;
 import java.time.Instant;
