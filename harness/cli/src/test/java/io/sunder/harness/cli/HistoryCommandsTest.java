@@ -133,6 +133,15 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void pastedLinesWithoutTimestampsAreRefusedForThatReason() throws IOException {
+        Ended ended =
+                sunder("report", file("pasted.log", "INFO [UnifiedLog partition=a-0, dir=/d] Truncating to offset 4"));
+
+        assertEquals(ExitCode.USAGE, ended.exitCode, ended.out);
+        assertTrue(ended.err.contains("has no timestamp"), ended.err);
+    }
+
+    @Test
     void aRunDirectoryResolvesToItsHistory() throws IOException {
         Files.writeString(folder.resolve("history.jsonl.zst"), VALID);
         Ended ended = sunder(new byte[0], "check", folder.toString());

@@ -2,8 +2,9 @@ package io.sunder.harness.incident;
 
 import io.sunder.harness.broker.LogPatterns;
 import io.sunder.harness.cluster.evidence.LogParser;
-import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.cluster.evidence.ServerLogs.LogLine;
+import io.sunder.harness.incident.LogFinding.Kind;
+import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
 import io.sunder.histories.history.read.HistorySource;
@@ -20,7 +21,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
@@ -58,15 +62,19 @@ public final class BrokerLogs {
             Pattern.compile("\\[Partition (\\S+) broker=\\d+] Shrinking ISR [^(]*\\(highWatermark: (\\d{1,18})");
 
     private static final Pattern ELECTION_OR_TRUNCATION =
-            Pattern.compile("starts at leader epoch \\d|Truncating (?:\\S+ )?to offset \\d");
+            Pattern.compile("starts at leader epoch \\d|[Tt]runcating (?:\\S+ )?to offset \\d");
 
     /** Log recovery cuts a segment before its first damaged batch. The groups are the partition and the offset. */
     private static final Pattern DAMAGED_SEGMENT = Pattern.compile(
             "LogLoader partition=([\\w.-]+), [^]]*] Corruption found in segment \\d+[^,]*, truncating to offset (\\d{1,18})");
 
+    /** The start of a line of a history, in JSON or EDN. */
+    private static final Pattern HISTORY_ROW = Pattern.compile("[\\s\\[(\\uFEFF]*(?:#\\S+ ?)?\\{");
+
     private static final Pattern NODE_IN_LINE =
             Pattern.compile("\\[(?:\\w+ id|\\w+ (?:\\S+ )?broker|ReplicaFetcher replicaId)=(\\d{1,9})[],]");
-    private static final Pattern NODE_IN_PATH = Pattern.compile("(?:broker|kafka)[-_]?(\\d{1,9})(?!\\.?\\d)");
+    private static final Pattern NODE_IN_PATH =
+            Pattern.compile("(?:broker|kafka|controller)[-_]?(\\d{1,9})(?!\\.?\\d)");
 
     private final Optional<Instant> start;
     private final ZoneId zone;
@@ -76,6 +84,9 @@ public final class BrokerLogs {
     private final Map<String, Set<LoggedChange>> changes = new HashMap<>();
     private final Map<String, Set<Truncated>> announcedTruncations = new HashMap<>();
     private final LoggedLeaders leaders = new LoggedLeaders();
+    private final LoggedRestarts restarts = new LoggedRestarts();
+    private final LoggedFailures failures = new LoggedFailures();
+    private final Set<Integer> loggedNodes = new HashSet<>();
     private final List<String> skippedFiles = new ArrayList<>();
     private final Set<String> damage = new LinkedHashSet<>();
     private long parsedChanges;
@@ -101,28 +112,46 @@ public final class BrokerLogs {
                         .min(Comparator.naturalOrder())),
                 zone);
         files.forEach(logs::add);
+        if (logs.start.isEmpty() && !files.isEmpty() && startsWithLogText(files.get(0))) {
+            throw files.get(0)
+                    .error(
+                            0,
+                            "has no timestamp such as 2025-10-16 09:30:00 in any line, so the order of events is"
+                                    + " unknown; give the brokers' own files, or put a timestamp before each line");
+        }
         if (!files.isEmpty() && logs.skippedFiles.size() == files.size()) {
             throw files.get(0)
                     .error(
                             0,
                             "has no known line" + (files.size() == 1 ? "" : ", and neither has another file")
-                                    + "; expected a server.log, state-change.log or controller.log of Kafka, with"
+                                    + "; expected a history, or Kafka's server.log, state-change.log or controller.log, with"
                                     + " timestamps and with lines such as 'starts at leader epoch', 'Shrinking ISR' or"
                                     + " 'Truncating to offset'");
         }
         return logs;
     }
 
-    /** Returns whether a file is a log and not a history: it is empty, or one of its first lines has a timestamp. */
+    /** Returns whether a file is a log and not a history: it starts with lines of a log, or with none of a history. */
     public static boolean isLog(HistorySource file) {
+        return startsWithLogText(file)
+                || firstLines(file)
+                        .filter(lines -> lines.stream()
+                                .noneMatch(line -> HISTORY_ROW.matcher(line).lookingAt()))
+                        .isPresent();
+    }
+
+    private static boolean startsWithLogText(HistorySource file) {
+        return firstLines(file).orElse(List.of()).stream()
+                .anyMatch(line -> TimedLine.parse(line, ZoneOffset.UTC).isPresent()
+                        || TimedLine.hasLevel(line)
+                        || ELECTION_OR_TRUNCATION.matcher(line).find());
+    }
+
+    private static Optional<List<String>> firstLines(HistorySource file) {
         try (BufferedReader in = new BufferedReader(reader(file.content()))) {
-            List<String> first = in.lines().limit(DETECTION_LINES).toList();
-            return first.isEmpty()
-                    || first.stream()
-                            .anyMatch(line ->
-                                    TimedLine.parse(line, ZoneOffset.UTC).isPresent());
+            return Optional.of(in.lines().limit(DETECTION_LINES).toList());
         } catch (IOException | UncheckedIOException e) {
-            return false; // reading it as a history reports the error
+            return Optional.empty(); // reading it as a history reports the error
         }
     }
 
@@ -143,8 +172,9 @@ public final class BrokerLogs {
             HistorySource.Content content = file.content();
             try (BoundedLineReader text = reader(content);
                     BufferedReader in = new BufferedReader(text)) {
+                TimedLine.Parser parser = new TimedLine.Parser(zone);
                 T result = action.apply(in.lines().flatMap(line -> {
-                    Optional<TimedLine> parsed = TimedLine.parse(line, zone);
+                    Optional<TimedLine> parsed = parser.next(line);
                     if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
                         damage.accept(file.where() + " has JSON lines that cannot be read");
                     } else if (parsed.isEmpty()
@@ -195,6 +225,7 @@ public final class BrokerLogs {
         Map<String, Integer> nodes = new HashMap<>(firstNodes);
         boolean anonymous = false;
         boolean known = false;
+        boolean failed = false;
         for (var each = all.iterator(); each.hasNext(); ) {
             TimedLine line = each.next();
             node(NODE_IN_LINE, line.text()).ifPresent(id -> nodes.put(line.source(), id));
@@ -207,19 +238,22 @@ public final class BrokerLogs {
                 continue; // another service of the same Compose project
             }
             anonymous |= node < 0;
+            loggedNodes.add(node);
+            failed |= failures.add(node, line);
             long ms = Duration.between(start.orElseThrow(), line.time()).toMillis();
             String name = "node-" + node;
             String stamp = "[" + line.time() + "] ";
             addUnobserved(node, ms, line.text());
             parser.parse(node, ms, stamp + line.text(), stamp.length())
                     .ifPresent(text -> lines.add(new LogLine(ms, name, text)));
+            known |= restarts.add(node, TimeUnit.MILLISECONDS.toNanos(ms), line.text());
             known |= leaders.add(node, ms, line.text()) || (!known && parser.isImportant(line.text()));
         }
         known |= parsedChanges > changesBefore;
         if (known && anonymous) {
             throw file.error(0, "does not name its broker; give the file a name such as broker-2.log");
         }
-        return known;
+        return known || failed;
     }
 
     /** Adds the changes that a run need not read from logs, because it observes the replicas. */
@@ -251,39 +285,87 @@ public final class BrokerLogs {
     }
 
     /**
-     * Returns the offsets that logs have lost: those that had been committed first, those of internal topics last, and
-     * otherwise by time.
+     * Returns the losses and failures by kind, then those of internal topics last, and otherwise by time. Of findings
+     * with the same summary, only the first is returned.
      */
-    public List<LoggedRemoval> removals() {
-        return changes.keySet().stream()
-                .flatMap(name -> LoggedRemovals.of(name, start.orElseThrow(), changes(name)).stream())
-                .sorted(Comparator.comparing((LoggedRemoval removal) -> removal.committed() == 0)
-                        .thenComparing(removal -> removal.partition().startsWith("__"))
-                        .thenComparing(LoggedRemoval::time)
-                        .thenComparing(LoggedRemoval::partition))
-                .toList();
+    public List<LogFinding> findings() {
+        List<LogFinding> all = new ArrayList<>(failures.findings());
+        for (String name : loggedPartitions()) {
+            List<LoggedChange> byTime = LoggedRemovals.inOrder(changes(name));
+            Instant zero = start.orElseThrow();
+            all.addAll(LoggedRemovals.of(name, zero, byTime));
+            all.addAll(new RecoveryLosses(name, zero, replicas(name), restarts.of(name, byTime), byTime, states(name))
+                    .findings());
+        }
+        all.sort(Comparator.comparing(LogFinding::kind)
+                .thenComparing(finding -> finding.subject().startsWith("__"))
+                .thenComparing(LogFinding::time)
+                .thenComparing(LogFinding::subject));
+        Set<String> summaries = new HashSet<>();
+        all.removeIf(finding -> !summaries.add(finding.summary()));
+        return all;
     }
 
-    /** Says in one line what the logs show. */
+    private Set<String> loggedPartitions() {
+        Set<String> names = new TreeSet<>(changes.keySet());
+        names.addAll(restarts.partitions());
+        return names;
+    }
+
+    /** Returns the brokers that logged a replica of a partition, and those that a line names as its leader or ISR. */
+    private Set<Integer> replicas(String partition) {
+        Set<Integer> replicas = new TreeSet<>(restarts.brokers(partition));
+        changes(partition).forEach(change -> replicas.add(change.broker()));
+        for (LoggedState state : states(partition)) {
+            replicas.add(state.leader());
+            replicas.addAll(state.isr());
+        }
+        replicas.remove(-1);
+        return replicas;
+    }
+
+    /** Describes the first {@code limit} findings of each kind, and counts the others. The kinds are in their order. */
+    public Map<Kind, List<String>> describeFindings(int limit) {
+        Map<Kind, List<String>> byKind = new EnumMap<>(Kind.class);
+        findings()
+                .forEach(one -> byKind.computeIfAbsent(one.kind(), any -> new ArrayList<>())
+                        .add(one.describe()));
+        byKind.replaceAll((kind, all) -> all.size() <= limit
+                ? all
+                : Stream.concat(all.stream().limit(limit), Stream.of("... and " + (all.size() - limit) + " more"))
+                        .toList());
+        return byKind;
+    }
+
+    /** Says in one line what the logs show: their most serious finding. */
     public String headline() {
-        List<LoggedRemoval> all = removals();
+        List<LogFinding> all = findings();
         if (all.isEmpty()) {
             return damage.isEmpty()
-                    ? "the logs show no truncation, which does not prove that no record was lost"
-                    : "parts of the logs cannot be read; the rest shows no truncation";
+                    ? "the logs show no truncation or failure, which does not prove that no record was lost"
+                    : "parts of the logs cannot be read; the rest shows no truncation or failure";
         }
-        return all.get(0).describe()
-                + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more removal") + ")");
+        return all.get(0).summary()
+                + (all.size() == 1 ? "" : " (and " + GuaranteeText.counted(all.size() - 1, "more finding") + ")");
     }
 
-    /** Returns a clause for each file that is damaged, or has no known line, such as a rotated file of a quiet hour. */
+    /**
+     * Returns a clause for each file that is damaged, for the brokers whose logs are missing, and for each file without
+     * a known line, such as a rotated file of a quiet hour.
+     */
     public List<String> notes() {
-        return Stream.concat(
-                        damage.stream(),
-                        skippedFiles.stream()
-                                .filter(file -> damage.stream().noneMatch(clause -> clause.startsWith(file + " ")))
-                                .map(file -> file + " has no election, ISR change or truncation"))
-                .toList();
+        List<String> notes = new ArrayList<>(damage);
+        Set<Integer> missing = new TreeSet<>();
+        loggedPartitions().forEach(name -> missing.addAll(replicas(name)));
+        missing.removeAll(loggedNodes);
+        if (!missing.isEmpty()) {
+            notes.add("a loss may show only in the missing logs of " + (missing.size() == 1 ? "broker " : "brokers ")
+                    + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        }
+        skippedFiles.stream()
+                .filter(file -> damage.stream().noneMatch(clause -> clause.startsWith(file + " ")))
+                .forEach(file -> notes.add(file + " has no election, ISR change, truncation or failure"));
+        return notes;
     }
 
     /** Returns the wall-clock time at time 0, or empty if there are no logs and it is unknown. */

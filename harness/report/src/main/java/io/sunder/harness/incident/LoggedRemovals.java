@@ -1,6 +1,6 @@
 package io.sunder.harness.incident;
 
-import io.sunder.harness.incident.LoggedRemoval.Way;
+import io.sunder.harness.incident.LogFinding.Kind;
 import io.sunder.histories.history.event.LoggedChange;
 import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.LoggedChange.RoleChange;
@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,7 +33,7 @@ final class LoggedRemovals {
     private final String partition;
     private final Instant start;
     private final List<RoleChange> elections;
-    private final List<LoggedRemoval> removals = new ArrayList<>();
+    private final List<LogFinding> removals = new ArrayList<>();
 
     // By broker: its last role change, the same unless it has truncated since, and its high watermark.
     private final Map<Integer, RoleChange> roles = new HashMap<>();
@@ -58,19 +59,19 @@ final class LoggedRemovals {
     }
 
     /**
-     * Returns the removals by time.
+     * Returns the truncations of followers, and the elections of brokers that lacked committed offsets.
      *
      * @param start the wall-clock time at which the times of the changes are zero
+     * @param byTime the result of {@link #inOrder}
      */
-    static List<LoggedRemoval> of(String partition, Instant start, List<LoggedChange> changes) {
-        List<LoggedChange> byTime = inOrder(changes);
+    static List<LogFinding> of(String partition, Instant start, List<LoggedChange> byTime) {
         LoggedRemovals finder = new LoggedRemovals(partition, start, byTime);
         for (LoggedChange change : byTime) {
             if (change instanceof RoleChange role) {
                 finder.roleChanged(role);
             } else if (change instanceof LoggedChange.AppliedState state) {
                 state.highWatermark().ifPresent(offset -> finder.highWatermark(state.broker(), offset));
-            } else if (change instanceof LoggedChange.Truncated cut) {
+            } else if (change instanceof LoggedChange.Truncated cut && !cut.recovery()) {
                 finder.truncated(cut);
             }
         }
@@ -81,7 +82,7 @@ final class LoggedRemovals {
      * Role changes and truncations are in different files, and timestamps may be as coarse as a second. A truncation
      * follows the other changes of its time, except for a role change that shows its result.
      */
-    private static List<LoggedChange> inOrder(List<LoggedChange> changes) {
+    static List<LoggedChange> inOrder(List<LoggedChange> changes) {
         record LogEnd(int broker, long time, long offset) {}
         Set<LogEnd> truncatedEnds = new HashSet<>();
         for (LoggedChange change : changes) {
@@ -98,13 +99,19 @@ final class LoggedRemovals {
     }
 
     private void roleChanged(RoleChange role) {
-        roles.put(role.broker(), role);
+        RoleChange previous = roles.put(role.broker(), role);
+        boolean replayed = previous != null && previous.epoch() == role.epoch();
         untruncated.put(role.broker(), role);
         // Within epoch 0, an empty follower may merely have lost its disk.
         if (role.epoch() == 0 && role.logEnd() == 0 && (role.role() == Role.LEADER || committedEpoch > 0)) {
             committedOffset = 0; // the topic may have been created again
-        } else if (role.role() == Role.LEADER && committedEpoch < role.epoch() && role.logEnd() < committedOffset) {
-            add(role, role.logEnd(), OptionalLong.empty(), OptionalLong.of(committedOffset), Optional.of(role));
+        } else if (role.role() == Role.LEADER
+                && !replayed
+                && committedEpoch <= role.epoch()
+                && role.logEnd() < committedOffset) {
+            String summary = "became leader of " + partition + " without " + range(role.logEnd(), committedOffset)
+                    + ", which had been below the high watermark";
+            add(role, role.logEnd(), committedOffset - role.logEnd(), summary, "," + describe(role));
             committedOffset = role.logEnd();
         }
         // After a crash, a broker logs the high watermark that it last saved.
@@ -130,16 +137,20 @@ final class LoggedRemovals {
         long to = cut.truncatedTo();
         OptionalLong end = cut.logEnd();
         RoleChange before = untruncated.remove(cut.broker());
-        if (end.isEmpty()
-                && !cut.recovery()
-                && before != null
-                && before.logEnd() > to
-                && cut.time() - before.time() < FIRST_FETCH_NANOS) {
+        if (end.isEmpty() && before != null && before.logEnd() > to && cut.time() - before.time() < FIRST_FETCH_NANOS) {
             end = OptionalLong.of(before.logEnd());
         }
-        Long highWatermark = highWatermarks.get(cut.broker());
-        add(cut, to, end, highWatermark == null ? OptionalLong.empty() : OptionalLong.of(highWatermark), election(cut));
-        if (highWatermark != null && highWatermark > to) {
+        long committed = highWatermarks.getOrDefault(cut.broker(), 0L) - to;
+        String offsets = end.isEmpty() ? "the offsets from " + to + " on" : range(to, end.getAsLong());
+        String evidence = committed > 0
+                ? String.format(
+                        Locale.ROOT, "%,d %s below its high watermark", committed, committed == 1 ? "was" : "were")
+                : "the logs do not show whether any had been committed";
+        String election = election(cut)
+                .map(leader -> ", after broker " + leader.broker() + " had become leader" + describe(leader))
+                .orElse("; the logs lack the election, which is in the new leader's state-change.log");
+        add(cut, to, committed, "removed " + offsets + " of " + partition + "; " + evidence, election);
+        if (committed > 0) {
             highWatermarks.put(cut.broker(), to);
             committedOffset = Math.min(committedOffset, to);
         }
@@ -167,22 +178,22 @@ final class LoggedRemovals {
                         .reduce((first, second) -> second));
     }
 
-    private void add(
-            LoggedChange change,
-            long first,
-            OptionalLong end,
-            OptionalLong highWatermark,
-            Optional<RoleChange> election) {
-        removals.add(new LoggedRemoval(
+    private void add(LoggedChange change, long first, long committed, String summary, String circumstances) {
+        removals.add(new LogFinding(
+                committed > 0 ? Kind.LOSS : Kind.TRUNCATION,
                 partition,
                 change.broker(),
                 start.plusNanos(change.time()),
-                first,
-                end,
-                highWatermark,
-                change instanceof LoggedChange.Truncated cut
-                        ? (cut.recovery() ? Way.RECOVERY : Way.TRUNCATION)
-                        : Way.ELECTION,
-                election));
+                OptionalLong.of(first),
+                "broker " + change.broker() + " " + summary,
+                circumstances));
+    }
+
+    private static String describe(RoleChange election) {
+        return " in epoch " + election.epoch() + ", with log end offset " + election.logEnd();
+    }
+
+    private static String range(long first, long end) {
+        return first == end - 1 ? "offset " + first : "offsets " + first + "-" + (end - 1);
     }
 }

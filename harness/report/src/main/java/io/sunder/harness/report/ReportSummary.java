@@ -3,13 +3,13 @@ package io.sunder.harness.report;
 import static io.sunder.harness.report.ReportSeries.ms;
 import static io.sunder.histories.verdict.GuaranteeText.counted;
 
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.AffectedVersions;
 import io.sunder.harness.diagnosis.Fact;
 import io.sunder.harness.diagnosis.KnownBug;
 import io.sunder.harness.diagnosis.Recognizers;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.history.HistoryHeader;
 import io.sunder.histories.history.Provenance;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param cause the first faulty step, if there is one
  * @param facts short texts such as the target and the seed
  * @param coverage which writes of the user's own clients were checked, and which were not
- * @param removals the offsets that added server logs show to be lost
+ * @param logFindings the losses and failures that added server logs show
  * @param onlyLogs whether there are server logs, and no history
  */
 record ReportSummary(
@@ -49,7 +49,7 @@ record ReportSummary(
         List<String> facts,
         List<String> coverage,
         List<MechanismView> mechanisms,
-        List<String> removals,
+        List<String> logFindings,
         boolean onlyLogs) {
     /** The place of a broken invariant. The time is in milliseconds. */
     record CauseView(String kind, double at, String when) {}
@@ -57,7 +57,7 @@ record ReportSummary(
     /** The violations that share a mechanism, and the known bug that explains them. */
     record MechanismView(String violations, List<String> tickets, List<String> facts) {}
 
-    private static final int MAX_REMOVALS = 10;
+    private static final int MAX_FINDINGS_OF_A_KIND = 20;
 
     static ReportSummary of(
             Verdict verdict, HistoryIndex index, List<ViolationGroup> signatures, List<String> clues, BrokerLogs logs) {
@@ -92,9 +92,9 @@ record ReportSummary(
                                 clients.limits().stream().map(limit -> "Not checked: " + limit)))
                         .toList(),
                 mechanisms(verdict, signatures),
-                logs.removals().stream()
-                        .limit(MAX_REMOVALS)
-                        .map(removal -> sentence(removal.describe()) + ". That was " + removal.describeCircumstances())
+                logs.describeFindings(MAX_FINDINGS_OF_A_KIND).values().stream()
+                        .flatMap(List::stream)
+                        .map(ReportSummary::sentence)
                         .toList(),
                 onlyLogs);
     }

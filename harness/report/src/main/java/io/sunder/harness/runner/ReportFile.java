@@ -1,7 +1,7 @@
 package io.sunder.harness.runner;
 
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.error.RunException;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.io.files.AtomicFile;
 import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;

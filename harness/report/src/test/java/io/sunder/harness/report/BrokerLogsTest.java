@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sunder.harness.incident.BrokerLogs;
+import io.sunder.harness.incident.LogFinding;
 import io.sunder.harness.incident.LoggedLeaders.LoggedState;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.HistoryImport;
@@ -104,7 +105,7 @@ class BrokerLogsTest {
 
     @Test
     void aFileWithoutAKnownLineIsNotedUnlessNoFileHasOne() throws IOException {
-        Path known = file("a.log", DEPOSED);
+        Path known = file("a.log", ELECTED + DEPOSED);
         for (String text : List.of("", "hello\n", "[2025-10-16 11:00:00,000] WARN [Cache id=3] The cache is full\n")) {
             Path other = file("other.log", text);
             assertThat(read(known, other).notes()).singleElement().asString().contains("other.log");
@@ -117,9 +118,7 @@ class BrokerLogsTest {
         for (int i = 0; i < texts.length; i++) {
             files[i] = file("broker-" + i + ".log", texts[i]);
         }
-        return read(files).removals().stream()
-                .map(removal -> removal.describe() + "; " + removal.describeCircumstances())
-                .toList();
+        return read(files).findings().stream().map(LogFinding::describe).toList();
     }
 
     @ParameterizedTest
@@ -147,7 +146,7 @@ class BrokerLogsTest {
         Path cutStream =
                 Files.write(folder.resolve("c.log.gz"), Arrays.copyOf(zipped.toByteArray(), zipped.size() - 20));
 
-        assertThat(read(cutLine, absurdTime, cutStream).notes())
+        assertThat(read(cutLine, absurdTime, cutStream, file("d.log", ELECTED)).notes())
                 .satisfiesExactly(
                         note -> assertThat(note).endsWith("a.log has JSON lines that cannot be read"),
                         note -> assertThat(note).endsWith("b.log has JSON lines that cannot be read"),
@@ -157,8 +156,8 @@ class BrokerLogsTest {
     @Test
     void aTruncationHasItsOffsetsAndItsElection() throws IOException {
         assertThat(removals(DEPOSED, ELECTED))
-                .containsExactly("broker 0 removed offsets 20-24 of stock-0; none is known to have been below its high"
-                        + " watermark; at 2025-10-16T09:00:09.500Z, after broker 1001 had become leader in epoch 5, with"
+                .containsExactly("broker 0 removed offsets 20-24 of stock-0; the logs do not show whether any had been"
+                        + " committed; at 2025-10-16T09:00:09.500Z, after broker 1001 had become leader in epoch 5, with"
                         + " log end offset 20");
         assertThat(removals(DEPOSED.replace("to offset 20", "to offset 12")))
                 .singleElement()
@@ -209,8 +208,9 @@ class BrokerLogsTest {
                 + prefix.formatted("a")
                 + truncation(3);
 
-        assertThat(read(file("all.log", text)).headline())
-                .isEqualTo("broker 7 removed offsets 12-24 of stock-0; 8 were below its high watermark");
+        assertThat(read(file("all.log", text)).findings())
+                .extracting(LogFinding::summary)
+                .contains("broker 7 removed offsets 12-24 of stock-0; 8 were below its high watermark");
     }
 
     @Test
@@ -256,7 +256,7 @@ class BrokerLogsTest {
         BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED.replace("2025-10-16", "16/10/2025")));
 
         assertThat(logs.headline()).startsWith("parts of the logs cannot be read");
-        assertThat(logs.notes()).singleElement().asString().contains("b.log has elections or truncations without a");
+        assertThat(logs.notes()).first().asString().contains("b.log has elections or truncations without a");
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.sunder.harness.campaign.baseline;
 import static io.sunder.histories.check.application.ApplicationRun.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.report.ReportPreparation;
 import io.sunder.harness.report.RunReport;
 import io.sunder.histories.check.HistoryCheck;

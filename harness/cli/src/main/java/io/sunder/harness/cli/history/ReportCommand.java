@@ -3,14 +3,12 @@ package io.sunder.harness.cli.history;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cli.option.OutputFile;
 import io.sunder.harness.cli.option.StandardOutput;
-import io.sunder.harness.incident.BrokerLogs;
-import io.sunder.harness.incident.LoggedRemoval;
 import io.sunder.harness.error.RunException;
 import io.sunder.harness.error.UsageException;
+import io.sunder.harness.incident.BrokerLogs;
 import io.sunder.harness.io.console.Console;
 import io.sunder.harness.io.console.Console.Colour;
 import io.sunder.harness.io.console.TerminalSummary;
-import io.sunder.harness.io.console.TerminalSummary.Rank;
 import io.sunder.harness.runner.ReportFile;
 import io.sunder.histories.convert.FileKind;
 import io.sunder.histories.history.Requirements;
@@ -41,11 +39,11 @@ import picocli.CommandLine.Parameters;
             "  sunder report incident.jsonl broker-1.log broker-2.log",
             "  sunder report broker-*/server.log* broker-*/state-change.log*",
             "",
-            "Prints the report's path. With logs alone, it also prints which offsets were removed.",
+            "Prints the report's path. With logs alone, it also prints the losses and failures that they show.",
             "Exit code: 0 for any verdict on a history; 2 for logs alone, which prove no guarantee; 254 if a file is unreadable, or no log has a known line."
         })
 public final class ReportCommand implements Callable<Integer> {
-    private static final int MAX_REMOVALS = 20;
+    private static final int MAX_FINDINGS_OF_A_KIND = 5;
 
     @Parameters(
             arity = "0..*",
@@ -101,19 +99,17 @@ public final class ReportCommand implements Callable<Integer> {
         BrokerLogs read = BrokerLogs.read(
                 files.stream().map(HistorySource::of).toList(), Optional.empty(), ZoneId.systemDefault());
         Path report = ReportFile.write(read, target);
-        List<LoggedRemoval> removals = read.removals();
         TerminalSummary summary = new TerminalSummary(Colour.YELLOW, Outcome.UNKNOWN.name(), read.headline());
-        removals.stream()
-                .limit(MAX_REMOVALS)
-                .forEach(removal ->
-                        summary.addInFull("removed", removal.describe() + "; " + removal.describeCircumstances()));
-        if (removals.size() > MAX_REMOVALS) {
-            summary.addInFull("removed", "... and " + (removals.size() - MAX_REMOVALS) + " more");
+        read.describeFindings(MAX_FINDINGS_OF_A_KIND)
+                .forEach((kind, texts) -> texts.forEach(text -> summary.addInFull(kind.label(), text)));
+        List<String> notes = read.notes();
+        if (!notes.isEmpty()) {
+            summary.addInFull(
+                    "note", notes.get(0) + (notes.size() == 1 ? "" : " (and " + (notes.size() - 1) + " more)"));
         }
         summary.addInFull(
                         "because",
                         "logs do not show what clients sent and received, or which losses the settings allow")
-                .addAll(Rank.IMPORTANT, "note", read.notes(), 1)
                 .addPath("report", report);
         try (Console console = StandardOutput.console()) {
             console.verbatim(console.render(summary));
