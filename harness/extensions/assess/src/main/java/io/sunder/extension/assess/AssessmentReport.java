@@ -119,7 +119,7 @@ public final class AssessmentReport {
     /** Describes the cluster, with the settings that were in effect. */
     String tested() {
         Scenario scenario = configuration.scenario();
-        long zones = new Zones(configuration).withBrokers();
+        long zones = new ZoneLayout(configuration).withBrokers();
         List<String> parts = new ArrayList<>(List.of(
                 scenario.target() + " "
                         + options.runtime()

@@ -79,11 +79,11 @@ final class Changes {
     /** Spreads the brokers over three zones, and makes those their racks if they have any. */
     static Configuration spreadBrokers(Configuration all) {
         Configuration larger = threeBrokers(all);
-        Configuration spread = new Zones(larger).spreading(new Zones(larger).brokers());
-        return Racks.of(all.scenario()).contains("") ? spread : new Zones(spread).withRacks();
+        Configuration spread = new ZoneLayout(larger).spreading(new ZoneLayout(larger).brokers());
+        return Racks.of(all.scenario()).contains("") ? spread : new ZoneLayout(spread).withRacks();
     }
 
     static Configuration spreadControllers(Configuration all) {
-        return new Zones(all).spreading(new Zones(all).controllers());
+        return new ZoneLayout(all).spreading(new ZoneLayout(all).controllers());
     }
 }

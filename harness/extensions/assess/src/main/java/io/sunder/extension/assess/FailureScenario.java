@@ -64,7 +64,7 @@ final class FailureScenario {
         Scenario cluster = separatesControllers() ? separated(configuration.scenario()) : configuration.scenario();
         this.base = Placement.assign(
                 failure.aim().isPresent() ? AimedClients.add(trial, cluster) : cluster,
-                trial.zone().map(new Zones(configuration)::brokersIn).orElse(List.of()));
+                trial.zone().map(new ZoneLayout(configuration)::brokersIn).orElse(List.of()));
         this.subject = base.topics().get(base.topics().size() - 1);
     }
 
@@ -295,7 +295,7 @@ final class FailureScenario {
 
     /** A controller that the run has separated from its broker stays in the zone of that broker. */
     private List<Integer> nodesIn(String zone) {
-        Zones zones = new Zones(configuration);
+        ZoneLayout zones = new ZoneLayout(configuration);
         int shift = separatesControllers() ? Node.FIRST_CONTROLLER - 1 : 0;
         return Stream.concat(zones.controllersIn(zone).stream().map(id -> id + shift), zones.brokersIn(zone).stream())
                 .distinct()

@@ -33,14 +33,14 @@ final class Remedies {
 
     private final FailureRun run;
     private final Settings settings;
-    private final Zones zones;
+    private final ZoneLayout zones;
     private final Contract contract;
     private final String topic;
 
     Remedies(FailureRun run) {
         this.run = run;
         this.settings = new Settings(run.trial().configuration().scenario());
-        this.zones = new Zones(run.trial().configuration());
+        this.zones = new ZoneLayout(run.trial().configuration());
         this.contract = run.damage().orElseThrow().contract();
         this.topic = run.trial().topic().name();
     }
@@ -110,7 +110,7 @@ final class Remedies {
                         zoneFails
                                 && zones.withBrokers() >= SOUND_COUNT
                                 && Racks.of(settings.scenario()).contains(""),
-                        placement("broker.rack on every broker", "", all -> new Zones(all).withRacks())),
+                        placement("broker.rack on every broker", "", all -> new ZoneLayout(all).withRacks())),
                 when(
                         zoneFails
                                 && zones.withBrokers() < SOUND_COUNT

@@ -28,7 +28,7 @@ record Trial(Failure failure, Configuration configuration, boolean namesTopic, O
         List<TopicSpec> subjects = failure.concernsTopics()
                 ? topics
                 : List.of(Collections.max(topics, Comparator.comparing(TopicSpec::replicationFactor)));
-        Zones zones = new Zones(configuration);
+        ZoneLayout zones = new ZoneLayout(configuration);
         List<Optional<String>> failed = failure.failsZone() && zones.names().size() > 1
                 ? zones.differing().stream().map(Optional::of).toList()
                 : List.of(Optional.empty());

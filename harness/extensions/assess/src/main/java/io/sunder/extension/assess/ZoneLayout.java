@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The zones of a configuration, and the nodes in them. */
-record Zones(Configuration configuration) {
+record ZoneLayout(Configuration configuration) {
 
     /** Returns all zones, the one with the most brokers first. */
     List<String> names() {
