@@ -178,9 +178,10 @@ public final class BrokerLogs {
                     if (parsed.isEmpty() && TimedLine.isDamaged(line)) {
                         damage.accept(file.where() + " has JSON lines that cannot be read");
                     } else if (parsed.isEmpty()
-                            && ELECTION_OR_TRUNCATION.matcher(line).find()) {
-                        damage.accept(file.where()
-                                + " has elections or truncations without a timestamp such as 2025-10-16 09:30:00");
+                            && (ELECTION_OR_TRUNCATION.matcher(line).find() || LoggedFailures.isFailure(line))) {
+                        damage.accept(
+                                file.where()
+                                        + " has elections, truncations or failures without a timestamp such as 2025-10-16 09:30:00");
                     }
                     return parsed.stream();
                 }));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds failed log directories, fatal exits, unclean shutdowns and unclean elections in Kafka's log lines. */
 final class LoggedFailures {
@@ -23,7 +24,7 @@ final class LoggedFailures {
     /** The group is the reason, without the logger's name. */
     private static final Pattern FATAL_EXIT = Pattern.compile(
             "(?:Shutdown broker because|Encountered fatal fault:|Exiting Kafka due to|Terminating due to"
-                    + "|Halting because|(?=Fatal error during \\w+ startup)) ?"
+                    + "|Halting because|Shutting down because|(?=Fatal error during \\w+ startup)) ?"
                     + "(.+?)\\.?(?: Prepare to shutdown.*| \\([\\w.$]+\\).*)?$");
 
     /** Kafka recovers its metadata log at every start. */
@@ -49,6 +50,12 @@ final class LoggedFailures {
 
     /** By broker and partition, the index of the unclean election whose role change follows. */
     private final Map<Map.Entry<Integer, String>, Integer> awaitingOffset = new HashMap<>();
+
+    /** Returns whether a line reports a fatal exit, a failed log directory or an unclean election. */
+    static boolean isFailure(String text) {
+        return Stream.of(FATAL_EXIT, FAILED_DIRECTORY, UNCLEAN_ELECTION)
+                .anyMatch(pattern -> pattern.matcher(text).find());
+    }
 
     /** Adds the next line of a node, and returns whether it reports a failure. */
     boolean add(int node, TimedLine line) {

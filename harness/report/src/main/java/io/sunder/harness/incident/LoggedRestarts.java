@@ -1,6 +1,7 @@
 package io.sunder.harness.incident;
 
 import io.sunder.histories.history.event.LoggedChange;
+import io.sunder.histories.history.event.LoggedChange.Role;
 import io.sunder.histories.history.event.LoggedChange.RoleChange;
 import io.sunder.histories.history.event.LoggedChange.Truncated;
 import java.util.ArrayList;
@@ -102,7 +103,8 @@ final class LoggedRestarts {
             boolean emptied = created && hasBetween(emptyStarts, end.broker, lastSeen, end.time);
             boolean recovered = hasBetween(recoveries, new Scope(end.broker, ALL_PARTITIONS), lastSeen, end.time)
                     || hasBetween(recoveries, new Scope(end.broker, partition), lastSeen, end.time);
-            if (end.occasion == Occasion.CUT || ((recovered || emptied) && !(created && before == null))) {
+            boolean isNew = created && before == null && !(emptied && succeedsLeader(end, changes));
+            if (end.occasion == Occasion.CUT || ((recovered || emptied) && !isNew)) {
                 // A broker may crash again before it has fetched anything.
                 List<Restart> same = restarts.stream()
                         .filter(earlier -> earlier.broker == end.broker && earlier.logEnd == end.offset)
@@ -116,6 +118,16 @@ final class LoggedRestarts {
             }
         }
         return restarts;
+    }
+
+    /** A replica that is new to a partition with earlier epochs follows before it can lead. */
+    private static boolean succeedsLeader(LogEnd end, List<LoggedChange> changes) {
+        return changes.stream()
+                .anyMatch(change -> change instanceof RoleChange role
+                        && role.broker() == end.broker
+                        && role.time() == end.time
+                        && role.role() == Role.LEADER
+                        && role.epoch() > 0);
     }
 
     private List<LogEnd> logEnds(String partition, List<LoggedChange> changes) {

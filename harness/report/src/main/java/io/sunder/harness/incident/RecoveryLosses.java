@@ -58,7 +58,10 @@ final class RecoveryLosses {
                 .toList();
     }
 
-    /** A broker that starts logs its former role first, and gives that up without having changed its log or the ISR. */
+    /**
+     * A broker that starts logs its former role first, and gives that up without having changed its log or the ISR. The
+     * only member of an ISR may have been elected instead, unless it has logged that epoch before.
+     */
     private boolean isReplayed(RoleChange role) {
         List<LoggedChange> own = changes.stream()
                 .filter(change -> change.broker() == role.broker())
@@ -67,7 +70,10 @@ final class RecoveryLosses {
                 .toList();
         int index = own.indexOf(role);
         long previous = index == 0 ? Long.MIN_VALUE : own.get(index - 1).time();
+        boolean repeated = own.subList(0, index).stream()
+                .anyMatch(change -> change instanceof RoleChange former && former.epoch() == role.epoch());
         return hasRestarted(role.broker(), previous, role.time())
+                && (repeated || !isAloneInIsr(role))
                 && index + 1 < own.size()
                 && own.get(index + 1) instanceof RoleChange next
                 && next.logEnd() == role.logEnd();

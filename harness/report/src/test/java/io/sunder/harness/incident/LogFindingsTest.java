@@ -173,6 +173,31 @@ class LogFindingsTest {
         assertThat(kinds()).containsExactly(RECOVERY_CUT);
     }
 
+    @Test
+    void theOnlyMemberOfTheIsrHasLedEvenIfNothingWasWritten() throws IOException {
+        cuts(1, 500);
+        leads(1, 4, 500, 480, "1");
+        follows(1, 5, 500);
+
+        assertThat(losses()).containsExactly(tuple(PROBABLE_LOSS, 500L));
+    }
+
+    @Test
+    void anEmptyReplicaThatLeadsAnOldPartitionNeedsNoEarlierLines() throws IOException {
+        log(1, "INFO No logs found to be loaded in /data");
+        leads(1, 7, 0, 0, "1");
+
+        assertThat(losses()).containsExactly(tuple(PROBABLE_LOSS, 0L));
+    }
+
+    @Test
+    void failuresWithoutTimestampsAreNamedBesideAFileWithThem() throws IOException {
+        created();
+        logs.put(9, "ERROR " + APPEND_FAILED);
+
+        assertThat(read().notes()).first().asString().contains("broker-9.log", "without a timestamp");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {8990, 9000, 9010})
     void withoutACutALossIsProbableOnlyIfTheFormerLeaderHasLessThanAFollower(int endOfLeader) throws IOException {

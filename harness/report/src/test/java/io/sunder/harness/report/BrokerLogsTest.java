@@ -256,7 +256,7 @@ class BrokerLogsTest {
         BrokerLogs logs = read(file("a.log", ELECTED), file("b.log", DEPOSED.replace("2025-10-16", "16/10/2025")));
 
         assertThat(logs.headline()).startsWith("parts of the logs cannot be read");
-        assertThat(logs.notes()).first().asString().contains("b.log has elections or truncations without a");
+        assertThat(logs.notes()).first().asString().contains("b.log has elections, truncations or failures without a");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.sunder.harness.decision.Result;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.histories.history.Contract;
 import io.sunder.histories.history.event.FaultEffects.Effect;
+import io.sunder.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -93,7 +94,9 @@ public final class AssessmentReport {
             clauses.add("not assessed: " + untested.get(0));
         }
         if (configuration.has(Property.DEFAULT_CLIENT)) {
-            clauses.add("Kafka's default client was assumed");
+            boolean hasConsumer =
+                    !configuration.scenario().workload().get(Workload.CONSUMER).isEmpty();
+            clauses.add("Kafka's default " + (hasConsumer ? "producer" : "client") + " was assumed");
         }
         return new Decision(
                 decision.result(),

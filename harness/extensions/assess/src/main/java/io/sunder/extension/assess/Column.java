@@ -4,25 +4,35 @@ import io.sunder.harness.campaign.runs.RunSummary.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
 
 /** A column of an assessment's table. */
 enum Column {
-    LOST("lost", Damage::lost),
-    SKIPPED("skipped", Damage::skipped),
-    FAILED("failed", Damage::failed),
-    DUPLICATED("duplicated", Damage::duplicated),
-    REORDERED("reordered", Damage::reordered),
-    WENT_BACK("reads went back", damage -> damage.readsWentBack() ? 1 : 0),
-    NO_WRITES("no writes", Damage::writeOutageMs),
-    NO_READS("no reads", Damage::readOutageMs);
+    LOST("lost"),
+    SKIPPED("skipped"),
+    FAILED("failed"),
+    DUPLICATED("duplicated"),
+    REORDERED("reordered"),
+    WENT_BACK("reads went back"),
+    NO_WRITES("no writes"),
+    NO_READS("no reads");
 
     final String heading;
-    private final ToLongFunction<Damage> value;
 
-    Column(String heading, ToLongFunction<Damage> value) {
+    Column(String heading) {
         this.heading = heading;
-        this.value = value;
+    }
+
+    private long valueOf(Damage damage) {
+        return switch (this) {
+            case LOST -> damage.lost();
+            case SKIPPED -> damage.skipped();
+            case FAILED -> damage.failed();
+            case DUPLICATED -> damage.duplicated();
+            case REORDERED -> damage.reordered();
+            case WENT_BACK -> damage.readsWentBack() ? 1 : 0;
+            case NO_WRITES -> damage.writeOutageMs();
+            case NO_READS -> damage.readOutageMs();
+        };
     }
 
     /** Returns the column of the lost records, and those others in which one of the runs has something. */
@@ -31,7 +41,7 @@ enum Column {
                 .filter(column -> column == LOST
                         || runs.stream()
                                 .flatMap(run -> run.damage().stream())
-                                .anyMatch(damage -> column.value.applyAsLong(damage) > 0))
+                                .anyMatch(damage -> column.valueOf(damage) > 0))
                 .toList();
     }
 
@@ -41,7 +51,7 @@ enum Column {
             return "?";
         }
         Damage damage = run.damage().get();
-        long number = value.applyAsLong(damage);
+        long number = valueOf(damage);
         String count = String.format(Locale.ROOT, "%,d", number);
         return switch (this) {
             case LOST -> count + (run.result().status() == Status.UNKNOWN ? "?" : damage.wasLucky() ? "*" : "");

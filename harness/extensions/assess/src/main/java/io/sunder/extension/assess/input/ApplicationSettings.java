@@ -33,6 +33,11 @@ final class ApplicationSettings {
     private static final Pattern SPRING_PREFIX =
             Pattern.compile("spring\\.kafka(\\.(?:producer|consumer|streams))?(\\.properties)?");
 
+    private static final Pattern WITH_LEADER_ACKS =
+            Pattern.compile("(?i)spring.cloud.stream.(kafka.binder|bindings.*-out-\\d)|mp.messaging.outgoing.");
+
+    private static final String DEFAULT_PRODUCER = "default.producer";
+
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([\\w.-]++)(?::([^${}]*+))?}");
 
     private static final String ONLY_IN_JAVA =
@@ -44,20 +49,28 @@ final class ApplicationSettings {
         this.deployment = deployment;
     }
 
-    /** Adds the documents of a file such as {@code application.yml}. Later ones are profiles that extend the first. */
+    /** Adds the documents of a file such as {@code application.yml}. */
     boolean add(List<YamlValue> documents, Map<String, DeclaredSetting> environment) {
+        return addProfiles(
+                documents.stream().map(each -> YamlPath.flattened("", each)).toList(), environment, true);
+    }
+
+    /** Adds the profiles of one file. Later ones extend the first, and the variables override all. */
+    boolean addProfiles(
+            List<Map<String, DeclaredSetting>> profiles, Map<String, DeclaredSetting> environment, boolean aboutKafka) {
         boolean found = false;
-        for (YamlValue document : documents) {
-            Map<String, DeclaredSetting> settings = YamlPath.flattened("", documents.get(0));
-            settings.putAll(YamlPath.flattened("", document));
+        for (Map<String, DeclaredSetting> profile : profiles) {
+            Map<String, DeclaredSetting> settings = new LinkedHashMap<>(profiles.get(0));
+            settings.putAll(profile);
             settings.putAll(environment);
-            found |= add(settings, true);
+            found |= add(settings, aboutKafka);
         }
         return found;
     }
 
     /**
-     * Adds settings, of which later ones override earlier ones, and returns whether they configure a client.
+     * Adds settings, of which later ones override earlier ones, and returns whether they configure a client or an
+     * application of Spring, whose code may hold all the settings of its clients.
      *
      * @param aboutKafka whether their text speaks of Kafka, so that a name such as {@code retries} is Kafka's
      */
@@ -83,18 +96,42 @@ final class ApplicationSettings {
         ofSpring.sort(Comparator.<Entry, Boolean>comparing(
                         entry -> !entry.name.prefix().equals("spring.kafka.properties"))
                 .thenComparing(entry -> entry.name.prefix().endsWith(".properties")));
-        addClients("producer", without("consumer", ofSpring), ClientLibrary.SPRING);
-        addClients("consumer", without("producer", ofSpring), ClientLibrary.SPRING);
+        addClients("producer", without("consumer|streams", ofSpring), ClientLibrary.SPRING);
+        addClients("consumer", without("producer|streams", ofSpring), ClientLibrary.SPRING);
+        if (!without("streams", ofSpring).equals(ofSpring)) {
+            addClients("streams", without("producer|consumer", ofSpring), ClientLibrary.SPRING);
+        }
+        if (aboutKafka) {
+            addDefaultOfFramework(settings, byPrefix);
+        }
         byPrefix.values()
                 .removeIf(group ->
                         group.stream().noneMatch(entry -> (entry.plain && aboutKafka) || entry.isDecisive(aboutKafka)));
         byPrefix.forEach((prefix, group) -> addClients(prefix, group, library(group, settings)));
-        return !ofSpring.isEmpty() || !byPrefix.isEmpty();
+        return !ofSpring.isEmpty()
+                || !byPrefix.isEmpty()
+                || settings.keySet().stream().anyMatch(name -> name.startsWith("spring."));
     }
 
-    private static List<Entry> without(String role, List<Entry> entries) {
+    /** Spring Cloud Stream's binder and the outgoing channels of SmallRye, as in Quarkus, default to acks=1. */
+    private void addDefaultOfFramework(Map<String, DeclaredSetting> settings, Map<String, List<Entry>> byPrefix) {
+        SettingName acks = SettingName.of(Risk.ACKS.setting).orElseThrow();
+        boolean stated = settings.keySet().stream()
+                .flatMap(name -> SettingName.of(name).stream())
+                .anyMatch(name -> name.setting().equals(acks.setting()));
+        settings.forEach((name, value) -> {
+            Matcher framework = WITH_LEADER_ACKS.matcher(name);
+            if (!stated && framework.lookingAt() && !byPrefix.containsKey(DEFAULT_PRODUCER)) {
+                deployment.notes.assumed("the producer at " + value.origin() + " has its framework's default, acks=1");
+                byPrefix.put(
+                        DEFAULT_PRODUCER, List.of(new Entry(acks, new DeclaredSetting("1", value.origin()), false)));
+            }
+        });
+    }
+
+    private static List<Entry> without(String roles, List<Entry> entries) {
         return entries.stream()
-                .filter(entry -> !entry.name.prefix().contains(role))
+                .filter(entry -> !entry.name.prefix().matches(".*(" + roles + ").*"))
                 .toList();
     }
 

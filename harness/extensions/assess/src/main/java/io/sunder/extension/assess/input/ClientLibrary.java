@@ -90,9 +90,10 @@ enum ClientLibrary {
         }
     }
 
-    /** Adds this library's defaults for commits and isolation, at the place of a setting. */
+    /** Adds this library's defaults for resets, commits and isolation, at the place of a setting. */
     void completeConsumer(Map<String, DeclaredSetting> settings, DeclaredSetting at) {
         if (this != OTHER) {
+            settings.putIfAbsent(Risk.OFFSET_RESET.setting, at.withValue("latest"));
             settings.putIfAbsent(Risk.AUTO_COMMIT.setting, at.withValue(Boolean.toString(this != SPRING)));
         }
         if (this == LIBRDKAFKA) {

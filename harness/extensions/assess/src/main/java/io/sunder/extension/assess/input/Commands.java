@@ -102,9 +102,7 @@ final class Commands {
     }
 
     private String ofBroker(String propertyOrVariable) {
-        return KafkaImage.of(container.image().value())
-                .settingOf(propertyOrVariable)
-                .orElse(propertyOrVariable);
+        return KafkaImage.of(container).settingOf(propertyOrVariable).orElse(propertyOrVariable);
     }
 
     /** Notes an assignment that gives a decisive setting of the brokers another value than the tested one. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 final class ComposeFile {
 
     /** The files that are read from a mounted directory, apart from those that the command names. */
-    private static final String USUAL_FILE = "(server|application|producer|consumer)[\\w-]*\\.(properties|ya?ml)";
+    private static final String USUAL_FILE = "(?i)server.*|.*(application|producer|consumer|kafka|topic|\\.env).*";
 
     private final Path file;
     private final DeclaredCluster deployment;
@@ -42,8 +43,12 @@ final class ComposeFile {
         this.variables = new ShellVariables(values);
     }
 
+    /** Of several Compose files, one may declare only the networks or volumes of the others. */
     static boolean isOne(YamlValue document) {
-        return YamlPath.find(document, "services").filter(YamlValue::isMap).isPresent();
+        return YamlPath.find(document, "services").filter(YamlValue::isMap).isPresent()
+                || (document.isMap()
+                        && Set.of("version", "networks", "volumes")
+                                .containsAll(document.map().keySet()));
     }
 
     void read(YamlValue document) {
@@ -84,6 +89,9 @@ final class ComposeFile {
         if ((name + YamlPath.text(service, "extends", "service")).matches("(?i).*(kafka|broker|controller).*")) {
             rejectIndirection(service, "extends");
         }
+        YamlPath.find(service, "extends", "file")
+                .ifPresent(other -> deployment.notes.untested("the file that " + name + " extends at "
+                        + other.location() + " was not read; assess the output of 'docker compose config'"));
         List<DeclaredSetting> unread = new ArrayList<>();
         Container container = new Container(
                 name,
@@ -93,7 +101,7 @@ final class ComposeFile {
                 command(service),
                 new ArrayList<>(),
                 unread,
-                new HashMap<>());
+                new HashMap<>(Map.of("/dev/shm", true)));
         YamlPath.items(service, "tmpfs")
                 .forEach(mount ->
                         container.ephemeral().put(interpolate(mount).value().split(":", 2)[0], true));
@@ -200,9 +208,9 @@ final class ComposeFile {
         String name = lastName(lastName(target).matches(Container.TEXT_FILE) ? target : source.value());
         if (children.isPresent()) {
             Stream.of(children.get())
+                    .filter(child -> child.matches(Container.TEXT_FILE))
                     .filter(child -> child.matches(USUAL_FILE)
-                            || (child.matches(Container.TEXT_FILE)
-                                    && container.command().value().contains(child)))
+                            || container.command().value().contains(child))
                     .sorted()
                     .forEach(child -> addFile(source.withValue(source.value() + "/" + child), child, container));
         } else if (name.matches(Container.TEXT_FILE)

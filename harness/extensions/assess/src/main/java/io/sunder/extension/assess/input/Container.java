@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +29,7 @@ record Container(
     static final String UNREADABLE = "${unreadable value}";
 
     /** The names of the files that are read. */
-    static final String TEXT_FILE = ".*\\.(properties|conf|cfg|ini|toml|ya?ml|json|sh|py|js)";
+    static final String TEXT_FILE = ".*\\.(properties|conf|cfg|ini|toml|ya?ml|json|env|sh|py|js)";
 
     /** Returns whether its name, image, variables, command or unread files speak of Kafka. */
     boolean isAboutKafka() {
@@ -44,12 +45,10 @@ record Container(
     /** Returns whether a restart empties one of the log directories, which may be unknown. */
     boolean losesData(Optional<String> logDirs) {
         if (logDirs.isEmpty()) {
-            List<Boolean> likely = ephemeral.entrySet().stream()
-                    .filter(mount -> mount.getKey().matches(".*(data|kafka).*") || !mount.getValue())
-                    .filter(mount -> !mount.getKey().equals("/"))
-                    .map(Map.Entry::getValue)
-                    .toList();
-            return likely.isEmpty() ? ephemeral.getOrDefault("/", false) : !likely.contains(false);
+            return areEphemeral(path -> path.contains("data"))
+                    .or(() -> areEphemeral(path ->
+                            path.contains("kafka") || (!path.equals("/") && !ephemeral.getOrDefault(path, true))))
+                    .orElse(ephemeral.getOrDefault("/", false));
         }
         return Stream.of(logDirs.get().split(","))
                 .anyMatch(directory -> ephemeral.entrySet().stream()
@@ -58,5 +57,13 @@ record Container(
                         .max(Comparator.comparing(mount -> mount.getKey().length()))
                         .map(Map.Entry::getValue)
                         .orElse(false));
+    }
+
+    /** Returns whether a restart empties all the mounts with some paths; empty if there is none. */
+    private Optional<Boolean> areEphemeral(Predicate<String> paths) {
+        return ephemeral.entrySet().stream()
+                .filter(mount -> paths.test(mount.getKey()))
+                .map(Map.Entry::getValue)
+                .reduce(Boolean::logicalAnd);
     }
 }

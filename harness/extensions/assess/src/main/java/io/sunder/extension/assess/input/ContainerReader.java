@@ -20,8 +20,9 @@ final class ContainerReader {
     private static final Pattern NO_SETTINGS = Pattern.compile("(?i)(?!(server|broker|controller).*\\.properties)"
             + ".*(log4j|logging|jmx|metrics|jaas|sasl|ssl|tls|cert|client|admin|\\.(conf|ya?ml|json)$).*");
 
-    private static final Pattern OF_CLIENTS = Pattern.compile(
-            "(?i)(producer|consumer|kafka|application)[\\w-]{0,99}\\.(properties|ya?ml)$|ConfigMap .*(produc|consum)er");
+    /** The files, ConfigMaps and Secrets that probably hold settings of a client. Most Secrets have only credentials. */
+    static final Pattern OF_CLIENTS = Pattern.compile("(?i)(?!.*(log4j|jmx|metrics|jaas|sasl|ssl|tls|cert|credential))"
+            + "(config|.*(producer|consumer).*|(?!the Secret).*(kafka|application).*)");
 
     private static final Pattern TOPIC_SCRIPT = Pattern.compile("(?i)(?<![\\w-])(?=[\\w-]*topic)[\\w-]++\\.sh");
 
@@ -33,7 +34,7 @@ final class ContainerReader {
     ContainerReader(Container container, DeclaredCluster deployment) {
         this.container = container;
         this.deployment = deployment;
-        this.image = KafkaImage.of(container.image().value());
+        this.image = KafkaImage.of(container);
         this.commands = new Commands(container, deployment);
     }
 
@@ -71,6 +72,9 @@ final class ContainerReader {
                             + container.origin() + " were not tested; mount only the file that it uses"));
             Node node = node(settings, configured, file.isPresent());
             readTexts(others, Map.of(), Optional.of(settings));
+            Optional.ofNullable(settings.get("create.topics"))
+                    .filter(any -> image.vendor() == Vendor.UNKNOWN)
+                    .ifPresent(this::readTopics);
             return Optional.of(node.withEphemeral(container.losesData(logDirs(settings))));
         }
         deployment.notes.ignored(container.name(), "services that are not nodes of Kafka");
@@ -78,6 +82,13 @@ final class ContainerReader {
             readApplication(others, likeNode ? Map.of() : container.environment());
         }
         return Optional.empty();
+    }
+
+    /** Some images create topics from a list such as {@code orders:3:1}, of names, partitions and replicas. */
+    private void readTopics(DeclaredSetting list) {
+        String calls = list.value()
+                .replaceAll("([^:,\\s]++):\\d++:([^:,\\s]++)[^,]*+,?", "--create --topic $1 --replication-factor $2;");
+        commands.read(List.of(list.withValue(calls)), Optional.empty());
     }
 
     static boolean configuresNode(InputText file) {
@@ -136,7 +147,10 @@ final class ContainerReader {
                 .map(DeclaredSetting::value)
                 .findFirst()
                 .or(() -> commands.mention("(?i)log[._]dirs") ? Optional.empty() : image.logDirectory())
-                .filter(directories -> directories.startsWith("/"));
+                .filter(directories -> directories.startsWith("/"))
+                .map(directories -> settings.containsKey("metadata.log.dir")
+                        ? directories + "," + settings.get("metadata.log.dir").value()
+                        : directories);
     }
 
     private void readApplication(List<InputText> files, Map<String, DeclaredSetting> environment) {
@@ -144,7 +158,7 @@ final class ContainerReader {
         container.unread().stream()
                 .filter(source -> source.value().endsWith(".sh")
                         ? image.vendor() != Vendor.UNKNOWN
-                        : OF_CLIENTS.matcher(source.value()).find() && aboutKafka)
+                        : OF_CLIENTS.matcher(source.value()).matches() && aboutKafka)
                 .forEach(source -> deployment.notes.untested(Notes.unread(source)));
         if (!readTexts(files, environment, Optional.empty())) {
             new ApplicationSettings(deployment).add(environment, aboutKafka);
@@ -169,10 +183,10 @@ final class ContainerReader {
         for (InputText file : files) {
             boolean aboutKafka = Commands.isAboutKafka(file.name() + file.text());
             if (file.name().endsWith(".properties")) {
-                Map<String, DeclaredSetting> settings = file.properties();
-                settings.putAll(environment);
-                new ApplicationSettings(deployment).add(settings, aboutKafka);
+                new ApplicationSettings(deployment).addProfiles(file.profiles(), environment, aboutKafka);
                 merged = true;
+            } else if (file.name().endsWith(".env") && node.isEmpty()) {
+                new ApplicationSettings(deployment).add(ShellVariables.ofEnvFile(file), aboutKafka);
             } else if (aboutKafka && file.name().matches(".*\\.(ya?ml|json)")) {
                 merged |= readYaml(file, environment);
             } else if (aboutKafka || node.isPresent()) {

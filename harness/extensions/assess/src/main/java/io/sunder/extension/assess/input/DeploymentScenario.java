@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Scales a {@link DeclaredCluster} down to a scenario that has the same failure modes. Not thread-safe. */
 final class DeploymentScenario {
@@ -45,7 +46,7 @@ final class DeploymentScenario {
 
     /** Topics that agree in these settings and in their replication factor survive the same failures. */
     private static final List<String> DECISIVE =
-            List.of("min.insync.replicas", "unclean.leader.election.enable", "flush.messages");
+            List.of("min.insync.replicas", "unclean.leader.election.enable", "flush.messages", "flush.ms");
 
     private final DeclaredCluster deployment;
     private final String source;
@@ -144,8 +145,7 @@ final class DeploymentScenario {
         if (transactions) {
             return Set.of(Property.TRANSACTIONS);
         }
-        boolean stated = !producer.settings().isEmpty() || !consumer.settings().isEmpty();
-        return stated ? Set.of() : Set.of(Property.DEFAULT_CLIENT);
+        return producer.settings().isEmpty() ? Set.of(Property.DEFAULT_CLIENT) : Set.of();
     }
 
     /** Notes each mention of a setting whose value is weaker than that of every tested client and topic. */
@@ -256,12 +256,32 @@ final class DeploymentScenario {
                 notes.ignored(name, "topics that are replicated like " + same.name());
             }
         }
-        if (createsTopics()
-                && byKind.values().stream().noneMatch(topic -> topic.replicationFactor() == defaultReplicas())) {
+        List<TopicSpec> kinds = new ArrayList<>(byKind.values());
+        if (createsTopics()) {
+            automaticTopic(kinds).ifPresent(kinds::add);
+        }
+        return kinds;
+    }
+
+    /** Returns a topic that a broker creates on its first use, if the files make that weaker than all declared ones. */
+    private Optional<TopicSpec> automaticTopic(List<TopicSpec> declared) {
+        TopicSpec automatic = new TopicSpec("auto-created", 1, defaultReplicas(), List.of(), Map.of());
+        boolean weaker = Stream.of(Risk.values())
+                .filter(Risk::isOfTopics)
+                .filter(risk -> brokers.stream()
+                        .anyMatch(
+                                node -> node.find(risk == Risk.REPLICATION ? TopicSpec.DEFAULT_REPLICAS : risk.setting)
+                                        .isPresent()))
+                .anyMatch(
+                        risk -> declared.stream().allMatch(topic -> weakness(risk, topic) < weakness(risk, automatic)));
+        if (weaker) {
+            notes.assumed("'auto-created' stands for the topics that no file declares; auto.create.topics.enable=false"
+                    + " prevents those");
+        } else if (declared.stream().noneMatch(topic -> topic.replicationFactor() == defaultReplicas())) {
             notes.assumed("clients use only the declared topics; any other is created automatically, with a"
                     + " replication factor of " + defaultReplicas());
         }
-        return List.copyOf(byKind.values());
+        return weaker ? Optional.of(automatic) : Optional.empty();
     }
 
     private int replicas(DeclaredSetting setting) {

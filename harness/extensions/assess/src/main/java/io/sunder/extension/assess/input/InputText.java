@@ -28,6 +28,7 @@ import java.util.Properties;
 record InputText(String name, String source, int firstLine, String text) {
 
     private static final int MAX_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_PROFILES = 100;
 
     /** Reads a file that the user has named. Tolerates bytes that are not UTF-8, as in the comments of properties. */
     static InputText read(Path file) {
@@ -114,6 +115,17 @@ record InputText(String name, String source, int firstLine, String text) {
             one.stringPropertyNames().forEach(key -> settings.put(key, line.withValue(one.getProperty(key))));
         }
         return settings;
+    }
+
+    /** Returns the properties between the lines {@code #---}, with which Spring Boot separates profiles. */
+    List<Map<String, DeclaredSetting>> profiles() {
+        List<Map<String, DeclaredSetting>> profiles = new ArrayList<>();
+        int line = firstLine;
+        for (String part : text.split("(?m)^(?=[#!]---\\s*$)", MAX_PROFILES)) {
+            profiles.add(new InputText(name, source, line, part).properties());
+            line += Math.toIntExact(part.lines().count());
+        }
+        return profiles;
     }
 
     /** Returns the documents of YAML in the text that are not empty. */

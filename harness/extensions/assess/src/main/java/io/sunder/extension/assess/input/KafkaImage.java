@@ -31,6 +31,13 @@ record KafkaImage(Vendor vendor, Optional<String> version) {
         UNKNOWN
     }
 
+    /** A copy of Bitnami's image under another name is known by its variables. */
+    static KafkaImage of(Container container) {
+        KafkaImage named = of(container.image().value());
+        boolean ofBitnami = container.environment().keySet().stream().anyMatch(name -> name.startsWith("KAFKA_CFG_"));
+        return named.vendor == Vendor.UNKNOWN && ofBitnami ? new KafkaImage(Vendor.BITNAMI, Optional.empty()) : named;
+    }
+
     static KafkaImage of(String image) {
         Matcher parts = NAME.matcher(image);
         if (!parts.matches()) {
@@ -63,8 +70,7 @@ record KafkaImage(Vendor vendor, Optional<String> version) {
 
     /** Returns the setting that a variable stands for, or empty if the image does not pass it on to Kafka. */
     Optional<String> settingOf(String variable) {
-        boolean bitnami = vendor == Vendor.BITNAMI || (vendor == Vendor.UNKNOWN && variable.startsWith("KAFKA_CFG_"));
-        String prefix = bitnami ? "KAFKA_CFG_" : "KAFKA_";
+        String prefix = vendor == Vendor.BITNAMI ? "KAFKA_CFG_" : "KAFKA_";
         if (!variable.startsWith(prefix)) {
             return Optional.empty();
         }

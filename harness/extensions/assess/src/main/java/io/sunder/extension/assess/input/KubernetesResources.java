@@ -40,19 +40,28 @@ final class KubernetesResources {
             YamlPath.items(resource, "items").forEach(this::add);
         } else if (kind.equals("ConfigMap")) {
             configMaps.put(nameOf(resource), resource);
+        } else if (kind.equals("Secret") && hasClientFile(resource)) {
+            deployment.notes.untested(
+                    Notes.unread(DeclaredSetting.at(resource).withValue("the Secret " + nameOf(resource))));
         } else if (podOf(resource).isPresent()) {
             workloads.add(resource);
         } else if (!strimzi.add(resource)) {
-            // Such as KafkaBridge, KafkaConnect, KafkaConnector and KafkaMirrorMaker2
-            boolean hasClient = kind.contains("Kafka")
-                    && YamlPath.find(resource, "spec")
-                            .filter(spec ->
-                                    new ApplicationSettings(deployment).add(YamlPath.flattened(kind, spec), true))
-                            .isPresent();
+            // Such as KafkaBridge and KafkaConnect, or a HelmRelease with the values of an application
+            boolean hasClient = YamlPath.find(resource, "spec")
+                    .filter(spec -> new ApplicationSettings(deployment)
+                            .add(YamlPath.flattened(kind, spec), kind.contains("Kafka")))
+                    .isPresent();
             if (!hasClient) {
                 deployment.notes.ignored(kind, "other resources");
             }
         }
+    }
+
+    private static boolean hasClientFile(YamlValue secret) {
+        return Stream.of("data", "stringData")
+                .flatMap(key -> YamlPath.entries(secret, key).keySet().stream())
+                .anyMatch(name -> name.matches(Container.TEXT_FILE)
+                        && ContainerReader.OF_CLIENTS.matcher(name).matches());
     }
 
     private static String nameOf(YamlValue resource) {
@@ -119,7 +128,8 @@ final class KubernetesResources {
             volumes.put(YamlPath.text(volume, "name"), volume);
             Stream.concat(Stream.of(volume), YamlPath.items(volume, "projected", "sources").stream())
                     .flatMap(source -> YamlPath.find(source, "configMap").stream())
-                    .forEach(reference -> configMap(reference, unread).ifPresent(map -> files.addAll(filesOf(map))));
+                    .forEach(reference ->
+                            configMap(reference, unread).ifPresent(map -> files.addAll(filesOf(map, reference))));
             YamlPath.find(volume, "secret", "secretName")
                     .filter(name -> (YamlPath.text(volume, "name") + name.text()).matches(".*(config|properties).*"))
                     .ifPresent(name -> unread.add(DeclaredSetting.of(name).withValue("the Secret " + name.text())));
@@ -176,10 +186,20 @@ final class KubernetesResources {
     }
 
     private static List<InputText> filesOf(YamlValue configMap) {
+        return filesOf(configMap, configMap);
+    }
+
+    /** The {@code items} of a volume give keys other file names. */
+    private static List<InputText> filesOf(YamlValue configMap, YamlValue volume) {
+        Map<String, String> names = new HashMap<>();
+        YamlPath.items(volume, "items")
+                .forEach(item -> names.put(YamlPath.text(item, "key"), YamlPath.text(item, "path")));
         return YamlPath.entries(configMap, "data").entrySet().stream()
-                .filter(entry -> entry.getKey().matches(Container.TEXT_FILE))
                 .map(entry -> InputText.of(
-                        entry.getKey(), entry.getValue(), entry.getValue().text()))
+                        names.getOrDefault(entry.getKey(), entry.getKey()),
+                        entry.getValue(),
+                        entry.getValue().text()))
+                .filter(file -> file.name().matches(Container.TEXT_FILE))
                 .toList();
     }
 

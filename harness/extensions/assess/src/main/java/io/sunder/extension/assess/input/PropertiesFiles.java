@@ -3,6 +3,7 @@ package io.sunder.extension.assess.input;
 import io.sunder.extension.assess.input.DeclaredCluster.Node;
 import io.sunder.harness.broker.KafkaDefinitions;
 import io.sunder.harness.error.ScenarioException;
+import io.sunder.harness.scenario.TopicSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +50,7 @@ final class PropertiesFiles {
     boolean add(InputText file) {
         Map<String, DeclaredSetting> settings = file.properties();
         if (!configuresNode(settings.keySet())) {
-            boolean hasClient = new ApplicationSettings(deployment).add(settings, true);
+            boolean hasClient = new ApplicationSettings(deployment).addProfiles(file.profiles(), Map.of(), true);
             if (settings.keySet().stream().noneMatch(name -> name.startsWith("spring."))) {
                 settings.keySet().removeIf(name -> SettingName.of(name).isPresent());
                 SettingFilter.tested(settings, KafkaDefinitions.PRODUCER, deployment.notes);
@@ -57,6 +58,13 @@ final class PropertiesFiles {
             return hasClient;
         }
         if (!settings.containsKey("process.roles") && !settings.containsKey("zookeeper.connect")) {
+            if (!settings.containsKey(TopicSpec.DEFAULT_REPLICAS)) {
+                throw new ScenarioException(
+                        file.origin(),
+                        "a managed service has defaults of its own; add " + TopicSpec.DEFAULT_REPLICAS
+                                + ", min.insync.replicas and unclean.leader.election.enable as 'kafka-configs.sh"
+                                + " --describe --all --broker ID' shows them, or else add process.roles");
+            }
             settings.put("process.roles", new DeclaredSetting("broker", file.origin()));
             deployment.notes.assumed(file.source() + " configures brokers, and what it omits has Kafka's default; a"
                     + " managed service may have others, so add those to the file");

@@ -39,6 +39,7 @@ record SettingName(String prefix, String spelling, String setting) {
             heartbeat.interval=heartbeat.interval.ms max.poll.interval=max.poll.interval.ms
             transaction.id.prefix=transactional.id delivery.timeout=delivery.timeout.ms offset.reset=auto.offset.reset
             idempotence=enable.idempotence idempotent=enable.idempotence min.isr=min.insync.replicas
+            replicas=replication.factor
             unclean.leader.election=unclean.leader.election.enable processing.guarantee""");
 
     private static final Map<String, String> SPELLING_BY_LETTERS = new HashMap<>();
@@ -59,12 +60,13 @@ record SettingName(String prefix, String spelling, String setting) {
             "(.*\\.)?(kafka|producer|consumer|outgoing\\.\\w+)(\\.(config|configuration|properties|props|override))?");
 
     /** Tools whose clients and topics hold none of the user's records. */
-    private static final Pattern OF_TOOL = Pattern.compile(
-            "(?i)ksql|schema.?registry|kafkastore|control.center|cruise.control|reporter|exporter|monitoring"
-                    + "|kafka.ui|kafdrop|akhq|conduktor");
+    private static final Pattern OF_TOOL =
+            Pattern.compile("(?i)ksql|schema.?registry|kafkastore|control.center|cruise.control|metrics?.reporter"
+                    + "|(kafka|jmx|lag).exporter|confluent.monitoring|kafka.ui|kafdrop|akhq|conduktor");
 
-    private static final Pattern OF_INTERNAL_TOPIC = Pattern.compile(
-            "\\b(storage|confluent|metrics|heartbeats|checkpoints|syncs|offsets|state|history|internal|errors)\\b");
+    private static final Pattern OF_INTERNAL_TOPIC =
+            Pattern.compile("\\b(confluent|schema\\.history|errors\\.deadletterqueue|transaction\\.state\\.log)\\b"
+                    + "|\\b((config|offset|status)\\.storage|(heartbeats|checkpoints|syncs|offsets|metrics)\\.topic)$");
 
     private static final int MAX_LENGTH = 300;
 
@@ -112,6 +114,7 @@ record SettingName(String prefix, String spelling, String setting) {
         Optional<Risk> risk = Risk.of(setting);
         if (risk.filter(Risk::isOfTopics).isPresent()) {
             return !OF_INTERNAL_TOPIC.matcher(prefix).find()
+                    && (!spelling.equals("replicas") || prefix.contains("topic"))
                     && (risk.get() != Risk.REPLICATION
                             || prefix.matches(aboutKafka ? "|default|.*(kafka|topic).*" : ".*(kafka|topic).*"));
         }

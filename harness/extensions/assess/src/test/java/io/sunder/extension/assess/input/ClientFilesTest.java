@@ -22,14 +22,19 @@ class ClientFilesTest extends InputFixture {
             acks=all;request.timeout.ms=180000 | acks=all request.timeout.ms=180000 /
             retries=0 | retries=0 /
             group.id=a;auto.offset.reset=latest | / auto.offset.reset=latest enable.auto.commit=true
-            group.protocol=consumer;enable.auto.commit=false | / enable.auto.commit=false group.protocol=consumer
+            group.protocol=consumer;enable.auto.commit=false | / auto.offset.reset=latest enable.auto.commit=false group.protocol=consumer
             request.required.acks=1 | acks=1 delivery.timeout.ms=300000 enable.idempotence=false max.in.flight.requests.per.connection=1000000 /
             message.timeout.ms=5000;enable.idempotence=true | delivery.timeout.ms=5000 enable.idempotence=true request.timeout.ms=4995 /
             auto.offset.reset=smallest;partition.assignment.strategy=range | / auto.offset.reset=earliest enable.auto.commit=true isolation.level=read_committed
             spring.kafka.producer.acks=${ACKS:1};spring.kafka.producer.batchSize=16KB | acks=1 batch.size=16384 /
             spring.kafka.producer.properties[acks]=0;spring.kafka.producer.acks=1;spring.kafka.properties.acks=all | acks=0 /
-            spring.kafka.consumer.isolation-level=READ-COMMITTED;spring.kafka.consumer.fetch-max-wait=2s | / enable.auto.commit=false fetch.max.wait.ms=2000 isolation.level=read_committed
+            spring.kafka.consumer.isolation-level=READ-COMMITTED;spring.kafka.consumer.fetch-max-wait=2s | / auto.offset.reset=latest enable.auto.commit=false fetch.max.wait.ms=2000 isolation.level=read_committed
             mp.messaging.outgoing.paid.acks=1;mp.messaging.outgoing.paid.retries=2;http.retries=0 | acks=1 retries=2 /
+            mp.messaging.outgoing.paid.connector=smallrye-kafka | acks=1 /
+            spring.cloud.stream.kafka.binder.brokers=k | acks=1 /
+            spring.cloud.stream.kafka.binder.required-acks=-1 | acks=-1 /
+            spring.kafka.producer.acks=1;#---;spring.kafka.producer.acks=all | acks=1 /
+            spring.kafka.producer.acks=1;spring.kafka.streams.properties.acks=all | acks=1 /
             """)
     void eachLibraryHasItsNamesAndDefaults(String lines, String clients) throws IOException {
         addClient("a.properties", lines);
@@ -37,7 +42,7 @@ class ClientFilesTest extends InputFixture {
         Configuration read = read();
 
         assertThat(clients(read)).isEqualTo(clients);
-        assertThat(read.properties()).isEmpty();
+        assertThat(read.has(Property.DEFAULT_CLIENT)).isEqualTo(clients.startsWith("/"));
         assertThat(untested(read)).isEmpty();
     }
 
@@ -50,6 +55,14 @@ class ClientFilesTest extends InputFixture {
         assertThat(clients(read())).isEqualTo("acks=1 retries=5 /");
         assertThat(notes(read())).anyMatch(note -> note.startsWith("the producers differ"));
         assertThat(untested(read())).isEmpty();
+    }
+
+    @Test
+    void filesOfTheProjectWithoutSettingsOfKafkaLeaveTheDefaultClient() throws IOException {
+        addClient("application.yaml", "spring: {application: {name: shop}};kafka: {hosts: 'localhost:9092'}");
+        add("common.yml", "version: '3.7'\nnetworks: {shop: {driver: bridge}}");
+
+        assertThat(read().properties()).containsExactly(Property.DEFAULT_CLIENT);
     }
 
     @Test
@@ -95,6 +108,15 @@ class ClientFilesTest extends InputFixture {
         assertThatThrownBy(this::read)
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("a.properties:" + line + ": Kafka's Java client rejects");
+    }
+
+    @Test
+    void theReplicationFactorOfAManagedServiceIsNotGuessed() throws IOException {
+        add("msk.properties", "auto.create.topics.enable=true\nnum.partitions=50");
+
+        assertThatThrownBy(this::read)
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("add default.replication.factor");
     }
 
     @Test

@@ -25,6 +25,10 @@ class ComposeFileTest extends InputFixture {
     @CsvSource(delimiter = '|', textBlock = """
             volumes: [./conf/producer.properties:/app/p.properties]                        | acks=1 /
             volumes: [./conf:/app/conf]                                                    | acks=1 /
+            volumes: [./more:/app/config]                                                  | retries=0 /
+            volumes: [./app.env:/app/.env]                                                 | acks=0 /
+            image: invoice-exporter, environment: [SPRING_KAFKA_PRODUCER_ACKS=0]           | acks=0 /
+            image: kafka-exporter, environment: [KAFKA_PRODUCER_ACKS=0]                    | /
             volumes: [./application.yml:/a.yml]                                            | acks=0 /
             volumes: [./application.yml:/a.yml], environment: [SPRING_KAFKA_PRODUCER_ACKS=all] | acks=all /
             environment: [CONNECT_PRODUCER_ACKS=1, CONNECT_PRODUCER_LINGER_MS=9, RETRIES=0] | acks=1 linger.ms=9 /
@@ -32,6 +36,8 @@ class ComposeFileTest extends InputFixture {
             """)
     void theClientOfAnApplicationIsFound(String service, String clients) throws IOException {
         write("conf/producer.properties", "bootstrap.servers=k1:9092\nacks=1");
+        write("more/shop-kafka.properties", "retries=0");
+        write("app.env", "KAFKA_ACKS=0");
         write("application.yml", "spring: {kafka: {producer: {acks: 0}}}");
         add("compose.yaml", THREE_NODES + "  shop: {" + service + "}");
 
@@ -43,6 +49,10 @@ class ComposeFileTest extends InputFixture {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             environment: [KAFKA_TOPIC_REPLICATION_FACTOR=1]                        | replication.factor at
             environment: [KAFKA_TOPIC_REPLICATION_FACTOR=3, KAFKA_MIN_ISR=1]       |
+            environment: [KAFKA_TOPICS_ORDER_HISTORY_REPLICAS=1]                   | replication.factor at
+            env_file: kafka.env                                                    | kafka.env, named at
+            environment: [KAFKA_HOST=k], volumes: [../config:/app/config]          | config, named at
+            extends: {file: common.yaml, service: app}                             | the file that shop extends
             environment: [KAFKA_ACKS]                                              | acks at
             volumes: [./producer.properties:/producer.properties]                  | producer.properties, named at
             volumes: [./application.yml:/application.yml], env_file: .env          |
@@ -98,6 +108,39 @@ class ComposeFileTest extends InputFixture {
         add("compose.yaml", node("KAFKA_LOG_DIRS: /var/lib/kafka/data", mounts));
 
         assertThat(read().has(Property.EPHEMERAL_BROKERS)).isEqualTo(ephemeral);
+    }
+
+    @Test
+    void anImageUnderAnotherNameIsKnownByItsVariablesAndMounts() throws IOException {
+        add("compose.yaml", """
+                services:
+                  a: {image: mirror/kafka, environment: &roles ['KAFKA_CFG_PROCESS_ROLES=broker,controller']}
+                  b: {image: mirror/kafka, environment: *roles}
+                  c:
+                    image: mirror/jmx
+                    environment: [KAFKA_PROCESS_ROLES=broker, 'KAFKA_CREATE_TOPICS=a:6:1:compact,b:1:2']
+                    tmpfs: [/var/lib/kafka/data]
+                    volumes: [./certs:/etc/kafka/secrets]
+                """);
+
+        Configuration read = read();
+
+        assertThat(read.scenario().cluster().properties()).containsEntry("offsets.topic.replication.factor@1", "1");
+        assertThat(read.scenario().topics())
+                .extracting(TopicSpec::replicationFactor)
+                .containsExactly(1, 2);
+        assertThat(read.has(Property.EPHEMERAL_BROKERS)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', paid auto-created", "', KAFKA_AUTO_CREATE_TOPICS_ENABLE: false', paid"})
+    void aWeakDefaultOfTheBrokersIsTestedBesideASoundTopic(String more, String topics) throws IOException {
+        add(
+                "compose.yaml",
+                THREE_NODES.replace("FACTOR: 3", "FACTOR: 1" + more)
+                        + "  init: {command: kafka-topics --create --topic paid --replication-factor 3}");
+
+        assertThat(read().scenario().topics()).extracting(TopicSpec::name).containsExactly(topics.split(" "));
     }
 
     @Test

@@ -73,6 +73,19 @@ class KubernetesResourcesTest extends InputFixture {
     }
 
     @Test
+    void aVolumeNamesTheFilesOfItsConfigMap() throws IOException {
+        add(
+                "rendered.yaml",
+                chart("", "", "")
+                        .replace("  server.properties:", "  settings:")
+                        .replace(
+                                "configuration}}",
+                                "configuration, items: [{key: settings, path: server.properties}]}}"));
+
+        assertThat(read().scenario().topics().get(0).replicationFactor()).isEqualTo(3);
+    }
+
+    @Test
     void anEmptyDirIsEphemeralAndAScriptLooksUpTheRack() throws IOException {
         add("rendered.yaml", chart("set_property broker.rack $(curl metadata)", "", "{name: data, emptyDir: {}}"));
 
@@ -99,9 +112,25 @@ class KubernetesResourcesTest extends InputFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            Secret | stringData: {application.yml: a}                                        | 1
+            Secret | data: {kafka-password: YQ==, kafka_jaas.conf: YQ==}                     | 0
+            Pod    | spec: {containers: [{envFrom: [{configMapRef: {name: shop-kafka}}]}]}   | 1
+            Pod    | spec: {containers: [{envFrom: [{secretRef: {name: kafka-producer}}]}]}  | 1
+            Pod    | spec: {containers: [{envFrom: [{secretRef: {name: kafka-user}}]}]}      | 0
+            """)
+    void settingsOfAClientThatCannotBeReadAreUntested(String kind, String body, int notes) throws IOException {
+        add("rendered.yaml", chart("", "", ""));
+        add("client.yaml", "apiVersion: v1\nkind: " + kind + "\n" + body);
+
+        assertThat(untested(read())).hasSize(notes);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             KafkaBridge       | spec: {producer: {config: {acks: 1}}}                                   | acks=1 /
             KafkaConnect      | spec: {config: {producer.acks: 1, offset.storage.replication.factor: 1}} | acks=1 /
             KafkaMirrorMaker2 | spec: {clusters: [{config: {producer.retries: 3}}]}                     | retries=3 /
+            HelmRelease       | spec: {values: {replicas: 1, retries: 0, kafka: {producer: {acks: 0}}}}  | acks=0 /
             ConfigMap         | data: {producer.properties: acks=0}                                     | acks=0 /
             ConfigMap         | data: {SPRING_KAFKA_PRODUCER_ACKS: 1}                                   | acks=1 /
             Deployment        | spec: {template: {spec: {containers: [{env: [{name: SPRING_KAFKA_PRODUCER_ACKS, value: 1}]}]}}} | acks=1 /
