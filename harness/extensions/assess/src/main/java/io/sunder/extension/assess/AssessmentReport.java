@@ -105,7 +105,9 @@ public final class AssessmentReport {
                 decision.damaged() || !harms.isEmpty());
     }
 
-    /** Describes each kind of harm where it is greatest. Every cluster loses records with its power, so that is last. */
+    /**
+     * Describes each kind of harm where it is greatest. Every cluster loses records with its power, so that is last.
+     */
     private List<String> acceptedHarms() {
         return Stream.of(Harm.values())
                 .flatMap(harm -> rows.stream()

@@ -45,7 +45,9 @@ enum Column {
                 .toList();
     }
 
-    /** Returns a cell. After the lost records, a star marks a permitted loss, and a question mark an unknown verdict. */
+    /**
+     * Returns a cell. After the lost records, a star marks a permitted loss, and a question mark an unknown verdict.
+     */
     String cell(FailureRun run) {
         if (run.damage().isEmpty()) {
             return "?";

@@ -72,7 +72,9 @@ final class FailureScenario {
         return trial;
     }
 
-    /** Returns the outage after which a cluster with these timeouts serves again, unless it has to wait for the heal. */
+    /**
+     * Returns the outage after which a cluster with these timeouts serves again, unless it has to wait for the heal.
+     */
     Optional<Duration> usualOutage() {
         return failure.usualOutage().map(timeouts.failover()::plus);
     }
@@ -253,9 +255,9 @@ final class FailureScenario {
     }
 
     /**
-     * On real nodes, a group can take long to join, and a failure that comes earlier delays no read. A group that starts
-     * at the end of the log has no position to lose before it has committed one. In both cases, the time of a fault
-     * counts from the group's first commit.
+     * On real nodes, a group can take long to join, and a failure that comes earlier delays no read. A group that
+     * starts at the end of the log has no position to lose before it has committed one. In both cases, the time of a
+     * fault counts from the group's first commit.
      */
     private FaultSpec afterFirstCommit(FaultSpec spec, Duration limit) {
         boolean hasGroup = base.workload().kind() instanceof GroupWorkload

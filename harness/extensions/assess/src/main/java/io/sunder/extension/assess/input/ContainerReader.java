@@ -20,7 +20,9 @@ final class ContainerReader {
     private static final Pattern NO_SETTINGS = Pattern.compile("(?i)(?!(server|broker|controller).*\\.properties)"
             + ".*(log4j|logging|jmx|metrics|jaas|sasl|ssl|tls|cert|client|admin|\\.(conf|ya?ml|json)$).*");
 
-    /** The files, ConfigMaps and Secrets that probably hold settings of a client. Most Secrets have only credentials. */
+    /**
+     * The files, ConfigMaps and Secrets that probably hold settings of a client. Most Secrets have only credentials.
+     */
     static final Pattern OF_CLIENTS = Pattern.compile("(?i)(?!.*(log4j|jmx|metrics|jaas|sasl|ssl|tls|cert|credential))"
             + "(config|.*(producer|consumer).*|(?!the Secret).*(kafka|application).*)");
 
