@@ -46,6 +46,9 @@ final class AimedClients {
         values.putAll(written.values());
         Map<String, String> consumer = new HashMap<>(written.get(Workload.CONSUMER));
         consumer.putAll(users.get(Workload.CONSUMER));
+        if (trial.failure().aimsAt(Weakness.AUTO_COMMIT)) {
+            consumer.putAll(written.get(Workload.CONSUMER));
+        }
         WorkloadSettings merged = new WorkloadSettings(written.kind(), values);
         if (!trial.failure().aimsAt(Weakness.TRANSACTIONS)) {
             return merged.with(Workload.CONSUMER, consumer);

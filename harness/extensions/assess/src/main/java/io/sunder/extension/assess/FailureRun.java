@@ -57,7 +57,7 @@ record FailureRun(FailureScenario scenario, Path file, RunSummary result, Option
         } else if (!required) {
             return List.of(result.against(Baseline.kafka()).item());
         } else if (severe.isPresent()) {
-            return List.of(new Item.Check(severe.get().describe(this), 1, 1), result.item());
+            return List.of(new Item.Check(severe.get().describe(this), 1, 1));
         } else if (damage.get().wasLucky()) {
             return List.of(
                     result.item(),

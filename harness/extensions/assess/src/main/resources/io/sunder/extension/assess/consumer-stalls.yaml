@@ -1,7 +1,7 @@
 name: consumer-stalls
 about: A consumer stalls inside a poll. If its offsets are committed meanwhile, a crash would skip those records.
 topics: [{name: orders, partitions: 2}]
-# The pause is longer than the default of auto.commit.interval.ms.
-workload: {name: group, consumers: 2, poll-pause: 6s}
+# The consumers have a backlog, and a commit is due in every poll. With the user's values, that would be left to chance.
+workload: {name: group, consumers: 2, poll-pause: 300ms, consumer: {auto.commit.interval.ms: 0, max.poll.records: 1}}
 require: [durability]
-time-limit: 60s
+time-limit: 20s
