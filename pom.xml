@@ -16,7 +16,7 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
-  <!-- Maven Central requires these three. Only the POMs of a release have them; see docs/how-to/release.md. -->
+  <!-- Maven Central requires these three. Only the POMs of a release have them; see docs/contributing/release.md. -->
   <url>${env.SUNDER_URL}</url>
   <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>${env.SUNDER_URL}</url>

@@ -80,13 +80,10 @@ def on_files(files, config):
 def on_page_markdown(markdown, page, config, files):
     links.page = page.file.src_uri
     # A search for a term should find its definition before the bug reports that use it.
-    if links.page in ("explanation/replication.md", "reference/glossary.md"):
+    if links.page == "reference/concepts.md":
         page.meta["search"] = {"boost": 3}
     elif links.page.startswith("findings/kafka"):
         page.meta["search"] = {"boost": 0.3}
-    # The help texts indent their lists, which Python-Markdown would take for prose.
-    if links.page.startswith("reference/commands/"):
-        markdown = re.sub(r"(?m)^  - ", "- ", markdown)
     # MkDocs takes a page's title from its heading only if no comment precedes that.
     markdown = re.sub(r"(?m)^<!-- (generated|end|output)\b.*-->$", "", markdown)
     # In a table, GitHub removes the backslash of \| even within code.

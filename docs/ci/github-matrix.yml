@@ -12,7 +12,7 @@ env:
   SUNDER_REF: ${{ vars.SUNDER_REF }} # a tag or a commit
   # Known findings do not fail the job. Write sunder-baseline.yaml once your repository has that file.
   BASELINE: kafka
-  # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+  # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
   WORK: run scenarios/ --trust --seeds ${{ github.run_number }}001..${{ github.run_number }}100
 jobs:
   shard:

@@ -31,7 +31,7 @@ sunder-scenarios:
       fi
     # Brokers of a target file need a mount or user namespace. A job in a container cannot allow them itself.
     - unshare -m true 2>/dev/null || unshare -rm true 2>/dev/null ||
-      echo "This runner forbids namespaces. Only target files and the fault disk-full need them; see docs/how-to/nightly-ci.md."
+      echo "This runner forbids namespaces. Only target files and the fault disk-full need them; see docs/nightly.md."
     # GitLab caches only paths inside the project directory.
     - export MAVEN_OPTS="${MAVEN_OPTS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"
     - export SUNDER_JAVA_OPTIONS="${SUNDER_JAVA_OPTIONS:-} -Dmaven.repo.local=$PWD/.sunder/.m2"

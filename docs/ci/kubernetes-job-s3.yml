@@ -41,7 +41,7 @@ spec:
           env:
             - name: SHARDS
               value: "10"
-            # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+            # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
             - name: WORK
               value: run /scenarios --trust --seeds 1..100 --budget 2h
           resources:

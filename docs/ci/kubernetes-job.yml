@@ -47,7 +47,7 @@ spec:
               value: "10"
             - name: SUNDER_REFERENCE_CACHE
               value: /results/references
-            # Add --target to test every scenario on one build. For a hunt, see docs/how-to/many-machines.md.
+            # Add --target to test every scenario on one build. For a hunt, see docs/reference/campaigns.md.
             - name: WORK
               value: run /scenarios --trust --seeds 1..100 --budget 2h
           resources:

@@ -29,7 +29,7 @@ class MarkdownLinksTest {
             broken(page).forEach(link -> broken.add(page + ": " + link));
         }
 
-        assertTrue(pages.contains(Path.of("../../docs/tutorial.md")));
+        assertTrue(pages.contains(Path.of("../../docs/quickstart.md")));
         assertEquals(List.of(), broken);
     }
 

@@ -3,7 +3,7 @@ package io.sunder.histories.check;
 /**
  * Base class for the tests of the rules against false alarms. Each rule has a history that a naive checker would reject
  * and, where possible, a similar history that is a real anomaly. The rules are explained in
- * docs/explanation/contract.md.
+ * docs/contributing/contract.md.
  */
 abstract class RuleTest extends HistoryCases {
     static final String LOST = "invalid lost-write/violation*1";

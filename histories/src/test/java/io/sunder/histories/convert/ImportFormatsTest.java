@@ -148,7 +148,7 @@ class ImportFormatsTest {
 
     @TestFactory
     Stream<DynamicTest> theDocsHaveEveryFormat() throws IOException {
-        String docs = Files.readString(Path.of("..", "docs", "reference", "import-export.md"));
+        String docs = Files.readString(Path.of("..", "docs", "reference", "histories.md"));
         return ImportFormats.ALL.stream()
                 .map(format -> DynamicTest.dynamicTest(
                         format.name(), () -> assertTrue(docs.contains("| `" + format.name() + "` |"), format.name())));

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A running client program that communicates in JSON lines ({@code docs/reference/client-protocol.md}). If it exits,
+ * A running client program that communicates in JSON lines ({@code docs/more/client-libraries.md}). If it exits,
  * hangs or violates the protocol, it is killed and reported, and all pending requests fail with
  * {@link ProgramException.Fatal}. Thread-safe.
  */

@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * readers of each broker's local logs, and a final read. A subclass adds its settings, its consumers, its requirements
  * on the cluster and its effect on the contract.
  *
- * <p>To add a workload, write a subclass and list it in {@link #all()}, from which {@code docs/reference/workloads.md}
+ * <p>To add a workload, write a subclass and list it in {@link #all()}, from which {@code docs/reference/scenarios.md}
  * is generated.
  */
 public abstract class Workload {
@@ -80,11 +80,11 @@ public abstract class Workload {
     public static final Setting<Integer> METADATA_RATE = Setting.numberOrNone(
             "metadata-rate",
             1_000,
-            "keys per second to create in the [cluster's metadata](quorum.md#the-metadata-workload); default: none");
+            "keys per second to create in the [cluster's metadata](../extensions/kafka-faults/README.md#the-metadata-workload); default: none");
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
-            "`java` (built in; the default), [`java:VERSION` or `java:target`](workloads.md#the-java-client), or the command of a [client program](client-protocol.md)");
+            "`java` (built in; the default), [`java:VERSION` or `java:target`](scenarios.md#the-java-client), or the command of a [client program](../more/client-libraries.md)");
 
     private static final List<Setting<?>> COMMON = List.of(
             CLIENT,

@@ -33,7 +33,7 @@ class PermittedErrorsTest {
 
     @Test
     void theDocsListTheSameErrors() throws IOException {
-        Set<String> documented = Files.readAllLines(Path.of("../docs/reference/anomalies/clients.md")).stream()
+        Set<String> documented = Files.readAllLines(Path.of("../docs/reference/anomalies.md")).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Call"))
                 .flatMap(row ->
                         Stream.of(row.split(" \\| ", -1)[2].replace("`", "").split(", ", -1)))

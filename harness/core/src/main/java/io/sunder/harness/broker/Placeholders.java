@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Substitutes the placeholders of a target file for one node. See {@code docs/reference/target-file.md}.
+ * Substitutes the placeholders of a target file for one node. See {@code docs/more/other-brokers.md}.
  *
  * @param values the values of this node
  * @param lists the values of each node in the lists {@code peers} and {@code controllers}

@@ -35,7 +35,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * Any program or image that implements the Kafka protocol, described by a YAML file. See
- * {@code docs/reference/target-file.md}.
+ * {@code docs/more/other-brokers.md}.
  */
 public final class TargetFile implements Target {
     /** The target files bundled with Sunder. Each name is a valid target. */

@@ -1,4 +1,4 @@
-# NOT TESTED: written from AutoMQ's documentation. See docs/targets/automq.md.
+# NOT TESTED: written from AutoMQ's documentation. See docs/more/other-brokers.md.
 name: automq
 ids: {from: 1}
 diskless: true

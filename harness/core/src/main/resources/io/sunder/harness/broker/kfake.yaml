@@ -1,4 +1,4 @@
-# franz-go's kfake. The program is docs/examples/kfake; see docs/targets/kfake.md.
+# franz-go's kfake. The program is docs/examples/kfake; see docs/more/other-brokers.md.
 name: kfake
 ids: {from: 0}
 one-process: true

@@ -1,4 +1,4 @@
-# NOT TESTED: written from Redpanda's documentation. See docs/targets/redpanda.md.
+# NOT TESTED: written from Redpanda's documentation. See docs/more/other-brokers.md.
 name: redpanda
 ids: {from: 0}
 ports: {kafka: client, direct: direct, rpc: peer, admin: own}

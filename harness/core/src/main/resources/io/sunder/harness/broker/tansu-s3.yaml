@@ -1,4 +1,4 @@
-# Stateless brokers of Tansu 0.6 on one bucket of SeaweedFS. See docs/targets/tansu.md.
+# Stateless brokers of Tansu 0.6 on one bucket of SeaweedFS. See docs/more/other-brokers.md.
 name: tansu
 ids: discovered
 diskless: true

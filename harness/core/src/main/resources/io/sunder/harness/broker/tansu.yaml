@@ -1,4 +1,4 @@
-# Tansu 0.6 on SQLite; with --property storage=memory://tansu/ in memory. See docs/targets/tansu.md.
+# Tansu 0.6 on SQLite; with --property storage=memory://tansu/ in memory. See docs/more/other-brokers.md.
 name: tansu
 ids: discovered
 max-brokers: 1

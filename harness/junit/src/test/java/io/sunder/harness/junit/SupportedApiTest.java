@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Guards the supported API, which is the list of types in {@code docs/reference/java-api.md}. */
+/** Guards the supported API, which is the list of types in {@code docs/junit.md}. */
 class SupportedApiTest {
     private static final Path ROOT = Path.of("../..");
-    private static final Path DOCUMENTATION = ROOT.resolve("docs/reference/java-api.md");
+    private static final Path DOCUMENTATION = ROOT.resolve("docs/junit.md");
     private static final Path SIGNATURES = Path.of("src/test/resources/supported-api.txt");
     private static final Pattern LISTED_TYPE = Pattern.compile("(?m)^\\| `(io\\.sunder[\\w.]+)`");
     private static final Pattern TYPE_NAME = Pattern.compile("\\b[a-z]\\w*(\\.[a-z]\\w*)*\\.[A-Z][\\w$]*");

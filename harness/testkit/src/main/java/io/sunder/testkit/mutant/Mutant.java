@@ -20,7 +20,7 @@ import org.objectweb.asm.tree.ClassNode;
 
 /**
  * A mistake that can be switched on in the {@link MutatedKafka}. Its declaration is described in
- * docs/explanation/mutants.md.
+ * docs/contributing/testing.md.
  */
 public final class Mutant {
     /** The areas in which every mistake has a step that Sunder can observe. */

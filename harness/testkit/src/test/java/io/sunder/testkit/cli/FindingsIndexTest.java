@@ -39,7 +39,7 @@ class FindingsIndexTest {
         List<Finding> findings = new ArrayList<>();
         try (Stream<Path> files = Files.list(FINDINGS)) {
             for (Path page : files.sorted().toList()) {
-                if (Files.isRegularFile(page) && !page.endsWith("README.md")) {
+                if (page.getFileName().toString().startsWith("kafka-")) {
                     findings.add(read(page));
                 }
             }

@@ -13,7 +13,6 @@ import io.sunder.extension.hunt.template.FaultTemplates;
 import io.sunder.harness.broker.TargetFileSyntax;
 import io.sunder.harness.campaign.runs.DefectCatalogue;
 import io.sunder.harness.campaign.runs.DefectCatalogue.PlantedDefect;
-import io.sunder.harness.cli.Main;
 import io.sunder.harness.fault.nemesis.FaultKinds;
 import io.sunder.harness.fault.random.NemesisKinds;
 import io.sunder.harness.io.yaml.DurationText;
@@ -35,17 +34,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Verifies that the generated reference pages match the code; {@code -Dsunder.docs.rewrite=true} regenerates them.
@@ -79,7 +73,7 @@ class ReferencePagesTest {
                                 .filter(kind -> kind.guarantee() == guarantee)
                                 .map(kind -> code(kind.json()))
                                 .collect(Collectors.joining(", "))));
-        assertSection("reference/verdicts.md", "guarantees", table("Guarantee | Meaning | Anomalies", rows));
+        assertSection("reference/results.md", "guarantees", table("Guarantee | Meaning | Anomalies", rows));
     }
 
     @Test
@@ -91,7 +85,7 @@ class ReferencePagesTest {
     @Test
     void randomFaultsAreUpToDate() throws IOException {
         assertSection(
-                "reference/random-faults.md",
+                "reference/faults.md",
                 "nemeses",
                 table(
                         "Kind | Faults",
@@ -105,9 +99,9 @@ class ReferencePagesTest {
         Stream<String> templates =
                 Stream.concat(templates(FaultTemplates.ALL, ""), templates(FaultTemplates.SIMULATED, "yes"));
 
-        assertSection("reference/hunt-features.md", "features", table("Feature | Needs | Provides", features));
+        assertSection("extensions/hunt/reference.md", "features", table("Feature | Needs | Provides", features));
         assertSection(
-                "reference/hunt-features.md", "templates", table("Needs | Templates | Only in simulation", templates));
+                "extensions/hunt/reference.md", "templates", table("Needs | Templates | Only in simulation", templates));
     }
 
     @Test
@@ -125,7 +119,7 @@ class ReferencePagesTest {
                         entry.getKey().reason()));
 
         assertSection(
-                "reference/hunt-features.md", "exclusions", table("Features and templates | Not with | Reason", rows));
+                "extensions/hunt/reference.md", "exclusions", table("Features and templates | Not with | Reason", rows));
     }
 
     @Test
@@ -138,7 +132,7 @@ class ReferencePagesTest {
                         Collectors.mapping(setting -> code(setting.name()), Collectors.joining(", "))));
         Stream<String> rows = names.entrySet().stream().map(entry -> row(entry.getValue(), entry.getKey()));
 
-        assertSection("reference/hunt-features.md", "unchanged-settings", table("Settings | Reason", rows));
+        assertSection("extensions/hunt/reference.md", "unchanged-settings", table("Settings | Reason", rows));
     }
 
     /** Returns one row for each precondition, without the templates that only random schedules use. */
@@ -169,9 +163,9 @@ class ReferencePagesTest {
                 .distinct()
                 .map(ReferencePagesTest::setting);
 
-        assertSection("reference/workloads.md", "workloads", table("Workload | Description", kinds));
+        assertSection("reference/scenarios.md", "workloads", table("Workload | Description", kinds));
         assertSection(
-                "reference/workloads.md",
+                "reference/scenarios.md",
                 "workload-settings",
                 table("Key | Workloads | Default | Description", settings));
     }
@@ -188,7 +182,7 @@ class ReferencePagesTest {
                                         .orElse(""),
                         key.description()));
 
-        assertSection("reference/applications.md", "application-settings", table("Key | Default | Description", rows));
+        assertSection("extensions/applications/reference.md", "application-settings", table("Key | Default | Description", rows));
     }
 
     private static String setting(Setting<?> setting) {
@@ -225,7 +219,7 @@ class ReferencePagesTest {
                                 : "no scenario"));
 
         assertSection(
-                "track-record.md",
+                "findings/track-record.md",
                 "defects",
                 table("Defect | Source | Description | Anomaly | Command to reproduce", rows));
         String claim = "finds "
@@ -242,87 +236,6 @@ class ReferencePagesTest {
 
         assertEquals(2, ScenarioFile.parse("README.md", yaml).faults().size());
         assertTrue(yaml.lines().count() <= 10, yaml);
-    }
-
-    @Test
-    void commandsAreUpToDate() throws IOException {
-        List<CommandSpec> commands =
-                subcommands(Main.commandLine().getCommandSpec()).toList();
-        Stream<String> rows = commands.stream()
-                .map(one -> row(
-                        "[" + code(one.name()) + "](commands/" + one.name() + ".md)",
-                        text(one.usageMessage().description()[0])));
-        Path folder = DOCS.resolve("reference/commands");
-
-        assertSection("reference/commands.md", "commands", table("Command | Description", rows));
-        for (CommandSpec command : commands) {
-            assertPage(
-                    folder.resolve(command.name() + ".md"),
-                    "<!-- generated from the help texts (see CONTRIBUTING.md) -->\n" + page(command, "#"));
-        }
-        try (Stream<Path> pages = Files.list(folder)) {
-            assertEquals(commands.size(), pages.count(), folder + " has a page without a command");
-        }
-    }
-
-    private static Stream<CommandSpec> subcommands(CommandSpec command) {
-        return command.subcommands().values().stream()
-                .map(CommandLine::getCommandSpec)
-                .filter(one -> !one.helpCommand() && !one.usageMessage().hidden());
-    }
-
-    private static String page(CommandSpec command, String heading) {
-        List<String> arguments = Stream.concat(
-                        command.positionalParameters().stream()
-                                .map(one -> argument(one.paramLabel() + (one.isMultiValue() ? "..." : ""), one)),
-                        options(command)
-                                .filter(one -> !isDescribedForRun(one, command))
-                                .map(ReferencePagesTest::option)
-                                .sorted())
-                .toList();
-        String shared = options(command)
-                .filter(one -> isDescribedForRun(one, command))
-                .map(one -> code(one.longestName()))
-                .sorted()
-                .collect(Collectors.joining(", "));
-        String footer = text(command.usageMessage().footer());
-        return heading + " " + command.qualifiedName() + "\n\n"
-                + text(command.usageMessage().description()) + "\n"
-                + (arguments.isEmpty() ? "" : "\n" + table("Argument | Description", arguments.stream()))
-                + (shared.isEmpty() ? "" : "\nAs for [`run`](run.md): " + shared + ".\n")
-                + (footer.isEmpty() ? "" : "\n```\n" + footer + "\n```\n")
-                + subcommands(command)
-                        .map(one -> "\n" + page(one, heading + "#"))
-                        .sorted()
-                        .collect(Collectors.joining());
-    }
-
-    private static Stream<OptionSpec> options(CommandSpec command) {
-        return command.options().stream()
-                .filter(one -> !(one.hidden() || one.inherited() || one.usageHelp() || one.versionHelp()));
-    }
-
-    /** Returns whether another command than {@code run} has this option with the same text as {@code run}. */
-    private static boolean isDescribedForRun(OptionSpec option, CommandSpec command) {
-        return subcommands(command.root())
-                .filter(one -> one.name().equals("run") && !command.name().equals("run"))
-                .flatMap(ReferencePagesTest::options)
-                .anyMatch(one -> option(one).equals(option(option)));
-    }
-
-    private static String option(OptionSpec option) {
-        return argument(
-                String.join(", ", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel()),
-                option);
-    }
-
-    private static String argument(String name, ArgSpec argument) {
-        return row(code(name), text(argument.description()).replace('\n', ' '));
-    }
-
-    /** Picocli's texts are format strings. */
-    private static String text(String... lines) {
-        return String.format(Locale.ROOT, String.join("\n", lines)).strip();
     }
 
     private static String code(String text) {

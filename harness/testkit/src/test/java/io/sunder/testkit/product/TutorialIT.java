@@ -46,7 +46,7 @@ class TutorialIT {
         Path launcher =
                 Files.writeString(folder.resolve("sunder"), "#!/bin/sh\nBROWSER=true exec " + java + " \"$@\"\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        String tutorial = Files.readString(Path.of("../../docs/tutorial.md"));
+        String tutorial = Files.readString(Path.of("../../docs/quickstart.md"));
         String output = "";
         int quotes = 0;
         for (MatchResult block : BLOCK.matcher(tutorial).results().toList()) {

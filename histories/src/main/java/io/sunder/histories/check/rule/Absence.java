@@ -9,7 +9,7 @@ import java.util.OptionalInt;
  * The observation that a log lacked a record at some moment between two events. A consumer may return what it fetched
  * long before, so its interval begins with its assignment or last seek, and not with its poll.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#each-replica-cleans-its-own-log} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#each-replica-cleans-its-own-log} for a timeline.
  *
  * @param replica the replica whose log was read; empty for a consumer, which does not record who served it
  * @param fromEvent index of an event that preceded the read, or {@link EventIndex#NONE}

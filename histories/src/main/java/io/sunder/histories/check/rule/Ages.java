@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * Measures the age of data against a Kafka setting that is a time, such as {@code retention.ms}. An age is an upper
  * bound, so a removal is forbidden only if it certainly came too early.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
  */
 public final class Ages {
     private final HistoryIndex history;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * that offset by then, and no later read refutes it ({@link KeptRecords}). Deletion never lowers an end offset or
  * reuses an offset.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
  */
 public final class Cleanup {
     /** The ruling on a record that a compacted log lacks, and that no client saw, so that its key is unknown. */

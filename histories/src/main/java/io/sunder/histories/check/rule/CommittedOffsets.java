@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * Rules on a group's committed offset that is no longer in effect. Commits are records of the offsets topic.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#committed-offsets-expire} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#committed-offsets-expire} for a timeline.
  */
 public final class CommittedOffsets {
     private final PartitionEvidence partition;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * in-sync replicas then have it (Kafka's design documentation, "Replication"). The evidence is acknowledgements with
  * acks=all, reads, end offsets, and the high watermarks of replicas. It is indexed on first use.
  *
- * <p>See {@code docs/explanation/contract/evidence.md#the-committed-prefix-only-grows} for a timeline.
+ * <p>See {@code docs/contributing/contract/evidence.md#the-committed-prefix-only-grows} for a timeline.
  */
 public final class CommittedPrefix {
     /** How far a prefix has advanced. */

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * the form {@code KEY=VALUE}, the keys come from the values. Otherwise, only the newest record of the partition is
  * certain to remain.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#compaction-keeps-the-newest-value-of-a-key} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#compaction-keeps-the-newest-value-of-a-key} for a timeline.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#a-tombstone-outlives-the-values-of-its-key} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#a-tombstone-outlives-the-values-of-its-key} for a timeline.
  */
 final class Compaction {
     private static final long UNKEYED = Event.NO_RECORD_KEY;

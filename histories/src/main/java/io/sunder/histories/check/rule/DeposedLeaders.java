@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * until the history proves that it knew: it reported a later epoch, it fetched from a later leader, or it was not
  * running.
  *
- * <p>See {@code docs/explanation/contract/end-offsets.md#a-deposed-leader-serves-until-it-knows} for a timeline.
+ * <p>See {@code docs/contributing/contract/end-offsets.md#a-deposed-leader-serves-until-it-knows} for a timeline.
  */
 final class DeposedLeaders {
     private record Key(int node, Election election) {}

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Rules on end offsets. An end offset is the leader's high watermark or, under read_committed, its last stable offset
  * (Javadoc of {@code KafkaConsumer.endOffsets}). It must reach the prefix that was committed before the request.
  *
- * <p>See {@code docs/explanation/contract/end-offsets.md#an-end-offset-covers-all-that-is-committed} for a timeline.
+ * <p>See {@code docs/contributing/contract/end-offsets.md#an-end-offset-covers-all-that-is-committed} for a timeline.
  */
 public final class EndOffsetBounds {
     /** Evidence that an end offset should have been higher, and the ruling on that. */

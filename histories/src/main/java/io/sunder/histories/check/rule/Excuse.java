@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * decided, or names the evidence that is missing. What a broker did permits no loss by itself: a {@link Truncated} log
  * needs a permission of its own.
  *
- * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
+ * <p>See {@code docs/contributing/contract.md#three-answers} for a timeline.
  */
 public sealed interface Excuse {
     /** Returns the excuse as a clause for the user. No decision reads it. */

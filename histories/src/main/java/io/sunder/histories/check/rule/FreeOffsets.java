@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * record. It follows the records that were in the log before the send, and precedes those that were sent after the
  * acknowledgement. Only records that no truncation can have removed count.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-needs-a-free-offset} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#a-removed-record-needs-a-free-offset} for a timeline.
  */
 final class FreeOffsets {
     /** The offsets from {@code from} (inclusive) to {@code to} (exclusive). */

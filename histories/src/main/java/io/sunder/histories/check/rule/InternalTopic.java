@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Only an election in that topic can lose or hide it. If several partitions of the topic were observed, the record may
  * be in any of them.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
  */
 final class InternalTopic {
     private final PartitionEvidence partition;

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What an observation means under the contract: the {@link Ruling} of a rule, or a note that needs none.
  *
- * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
+ * <p>See {@code docs/contributing/contract.md#three-answers} for a timeline.
  */
 public sealed interface Judgement permits Ruling, Judgement.Note {
     /** Returns the class of an anomaly with this judgement. */

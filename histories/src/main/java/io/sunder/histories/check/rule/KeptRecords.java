@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * and does not get back what it has removed. So a removal explains an {@link Absence} only on a replica that can have
  * served the read, and that no later read shows to have kept the offset.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#a-removed-record-does-not-come-back} for a timeline.
  */
 final class KeptRecords {
     /** How an offset leaves a log. */

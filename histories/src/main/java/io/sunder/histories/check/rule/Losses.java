@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * <p>The event of a poll does not show when a record was in the log, because a consumer may have fetched it long
  * before. Records are therefore dated by the invocation of their send.
  *
- * <p>See {@code docs/explanation/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
  */
 public final class Losses {
     private final PartitionEvidence partition;

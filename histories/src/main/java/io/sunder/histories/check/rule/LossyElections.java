@@ -35,9 +35,9 @@ import java.util.stream.Stream;
  * elected. With eligible leader replicas (KIP-966), the second case needs the failure of {@code min.insync.replicas}
  * brokers; the controller then elects the last known leader.
  *
- * <p>See {@code docs/explanation/contract/losses.md#an-unclean-election-loses-what-its-winner-missed} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#an-unclean-election-loses-what-its-winner-missed} for a timeline.
  *
- * <p>See {@code docs/explanation/contract/losses.md#a-lost-disk-counts-only-if-no-copy-is-left} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#a-lost-disk-counts-only-if-no-copy-is-left} for a timeline.
  */
 public final class LossyElections {
     /**

@@ -19,7 +19,7 @@ import java.util.OptionalInt;
 /**
  * Everything that a history shows about one partition.
  *
- * <p>See {@code docs/explanation/contract/evidence.md#a-fault-alone-excuses-nothing} for a timeline.
+ * <p>See {@code docs/contributing/contract/evidence.md#a-fault-alone-excuses-nothing} for a timeline.
  *
  * @param finalRead the final read, if it was complete
  */

@@ -3,7 +3,7 @@ package io.sunder.histories.check.rule;
 /**
  * The rules for one partition. They share one committed prefix and one list of truncations. Not thread-safe.
  *
- * <p>See {@code docs/explanation/contract.md#how-to-read-a-timeline} for a timeline.
+ * <p>See {@code docs/contributing/contract.md#how-to-read-a-timeline} for a timeline.
  */
 public record PartitionRules(
         Losses losses,

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * (KIP-320), or resets to the end of the new log. Either way, its next record was written after the election. The
  * caller rules on a reset to the start of the log, because that depends on what has been deleted.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-truncated-consumer-resumes-in-the-new-log} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-truncated-consumer-resumes-in-the-new-log} for a timeline.
  */
 public final class Positions {
     private final PartitionEvidence partition;

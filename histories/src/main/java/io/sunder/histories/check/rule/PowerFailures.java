@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * before it completes if that many records are unflushed ({@code UnifiedLog.append}), on followers too. So after each
  * append, fewer are. {@code flush.ms} protects nothing, because it is left to a background task without a deadline.
  *
- * <p>See {@code docs/explanation/contract/losses.md#a-power-failure-loses-only-unflushed-records} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#a-power-failure-loses-only-unflushed-records} for a timeline.
  */
 final class PowerFailures {
     private final List<RecordedFault> faults;

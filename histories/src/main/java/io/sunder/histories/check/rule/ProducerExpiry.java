@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * Decides whether a broker may have forgotten a producer, and so accepted any sequence number from it. A producer id
  * expires by the timestamp of its last batch, which is no older than the send of that batch.
  *
- * <p>See {@code docs/explanation/contract/sends.md#a-broker-forgets-an-idle-producer} for a timeline.
+ * <p>See {@code docs/contributing/contract/sends.md#a-broker-forgets-an-idle-producer} for a timeline.
  */
 final class ProducerExpiry {
     private final PartitionEvidence partition;

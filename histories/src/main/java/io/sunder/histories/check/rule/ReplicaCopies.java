@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@code min.insync.replicas}. A replica counts unless the history rules it out: it was not running, it was polled
  * without the record, or it was certainly outside the ISR.
  *
- * <p>See {@code docs/explanation/contract/replicas.md#a-commit-needs-the-minimum-number-of-replicas} for a timeline.
+ * <p>See {@code docs/contributing/contract/replicas.md#a-commit-needs-the-minimum-number-of-replicas} for a timeline.
  */
 public final class ReplicaCopies {
     private final PartitionEvidence partition;

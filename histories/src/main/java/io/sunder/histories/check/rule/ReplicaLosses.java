@@ -8,7 +8,7 @@ import io.sunder.histories.history.read.Event;
  * Rules on a single replica that lacks committed data, or differs from the current log, after an election. Replicas
  * learn of an election at different times, so one may keep a discarded log until it rejoins the ISR.
  *
- * <p>See {@code docs/explanation/contract/replicas.md#an-outdated-replica-may-differ-until-it-rejoins} for a timeline.
+ * <p>See {@code docs/contributing/contract/replicas.md#an-outdated-replica-may-differ-until-it-rejoins} for a timeline.
  */
 public final class ReplicaLosses {
     private final PartitionEvidence partition;

@@ -6,7 +6,7 @@ import io.sunder.histories.check.rule.Excuse.InjectedFault;
  * Rules on records that a DeleteRecords request (KIP-107) may have removed. The request moves the log start offset to
  * the requested offset and no further. It may take effect at any time after its fault began, even if it timed out.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#a-request-deletes-only-below-its-offset} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#a-request-deletes-only-below-its-offset} for a timeline.
  */
 public final class RequestedDeletions {
     private final PartitionEvidence partition;

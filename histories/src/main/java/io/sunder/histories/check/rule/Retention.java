@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * older than {@code retention.ms}, or if the rest of the log still has {@code retention.bytes}. Ages and sizes are
  * upper bounds, so a deletion is forbidden only if it certainly came too early.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#retention-deletes-only-old-records} for a timeline.
  */
 final class Retention {
     private final PartitionEvidence partition;

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * written twice, or after later sends. With idempotence, a duplicate requires that the producer gave up on an earlier
  * record, or that the broker has forgotten the producer ({@link ProducerExpiry}).
  *
- * <p>See {@code docs/explanation/contract/sends.md#without-idempotence-a-retry-may-be-written-twice} for a timeline.
+ * <p>See {@code docs/contributing/contract/sends.md#without-idempotence-a-retry-may-be-written-twice} for a timeline.
  *
- * <p>See {@code docs/explanation/contract/sends.md#idempotence-ends-when-a-producer-gives-up} for a timeline.
+ * <p>See {@code docs/contributing/contract/sends.md#idempotence-ends-when-a-producer-gives-up} for a timeline.
  */
 public final class Retries {
     /** The ruling on a duplicate of a producer that retries without idempotence. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The answer of a rule to an observation: the contract permits it, forbids it, or leaves it undecided because evidence
  * is missing.
  *
- * <p>See {@code docs/explanation/contract.md#three-answers} for a timeline.
+ * <p>See {@code docs/contributing/contract.md#three-answers} for a timeline.
  *
  * @param excuse what permits the observation, or the evidence that is missing; empty if it is forbidden
  * @param role {@code NORMAL} if no guarantee is broken where the excuse applies, and otherwise {@code BREACH}

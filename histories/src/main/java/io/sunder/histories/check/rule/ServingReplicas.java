@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the replicas that can have served a consumer. A leader serves from its election until it has stepped down.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#each-replica-cleans-its-own-log} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#each-replica-cleans-its-own-log} for a timeline.
  */
 final class ServingReplicas {
     /** Stands for any of the replicas. */

@@ -16,9 +16,9 @@ import java.util.Optional;
  * Rules on the deliveries of a share group (KIP-932). An acknowledgement is replicated before the broker responds. The
  * lock of an acquired record is not: it ends with the member's connection, and with the leader epoch.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-share-group-keeps-its-acknowledgements} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-share-group-keeps-its-acknowledgements} for a timeline.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-share-group-drops-a-record-only-at-its-limit} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-share-group-drops-a-record-only-at-its-limit} for a timeline.
  */
 public final class ShareDeliveries {
     private final PartitionEvidence partition;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * <p>The log can have a record that no client has seen: one whose send has an unknown outcome, or a second copy from a
  * retry without idempotence. A complete final read rules that out, unless the cleaner may have removed that record too.
  *
- * <p>See {@code docs/explanation/contract/cleanup.md#an-unseen-successor-needs-an-offset} for a timeline.
+ * <p>See {@code docs/contributing/contract/cleanup.md#an-unseen-successor-needs-an-offset} for a timeline.
  */
 final class Successors {
     private static final Comparator<Placement> BY_OFFSET =

@@ -8,7 +8,7 @@ import io.sunder.histories.history.read.Event;
  * The truncation that an election may have caused: the new leader's log ended somewhere at or after {@code fromOffset},
  * and everything beyond that end was removed.
  *
- * <p>See {@code docs/explanation/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#a-truncation-excuses-only-what-it-removed} for a timeline.
  *
  * @param latestEvent only data that was written before this event can be affected, because the deposed leaders had
  *     stopped by then

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the lowest offset that it can have removed, and {@link LossyElections} decides whether it may have removed committed
  * records. The truncations are derived once, on first use.
  *
- * <p>See {@code docs/explanation/contract/losses.md#a-record-that-survived-may-not-vanish-later} for a timeline.
+ * <p>See {@code docs/contributing/contract/losses.md#a-record-that-survived-may-not-vanish-later} for a timeline.
  */
 final class Truncations {
     private final PartitionEvidence partition;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Lets one election excuse one repetition of each offset. An election replaces one log by another, and a group
  * processes a record once in each. Not thread-safe.
  *
- * <p>See {@code docs/explanation/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
+ * <p>See {@code docs/contributing/contract/consumers.md#a-commit-is-lost-only-like-a-record} for a timeline.
  */
 public final class UsedElections {
     private final Map<Truncated, OffsetRanges> repeated = new HashMap<>();

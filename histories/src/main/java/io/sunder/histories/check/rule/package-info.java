@@ -4,7 +4,7 @@
  *
  * <p>Rules compare event indexes and offsets. They use time only where a Kafka setting is a time.
  *
- * <p>See {@code docs/explanation/contract.md#how-to-read-a-timeline} for a timeline.
+ * <p>See {@code docs/contributing/contract.md#how-to-read-a-timeline} for a timeline.
  */
 @org.jspecify.annotations.NullMarked
 package io.sunder.histories.check.rule;

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and extends a baseline file. Its format is specified in {@code docs/reference/baseline.md}. */
+/** Reads and extends a baseline file. Its format is specified in {@code docs/reference/campaigns.md}. */
 public final class BaselineFile {
     /** The file that is used if it is in the working directory. */
     public static final String DEFAULT_NAME = "sunder-baseline.yaml";

@@ -26,7 +26,7 @@ import java.util.function.BiPredicate;
  * </ol>
  *
  * <p>Thread-safe: the jobs offer it a turn between their own runs, and the first job takes all. See
- * {@code docs/explanation/triage.md}.
+ * {@code docs/extensions/hunt/reference.md}.
  */
 public final class Triage {
     /** The part of all jobs' time that triage may take. With a last run that overruns, it stays below a third. */

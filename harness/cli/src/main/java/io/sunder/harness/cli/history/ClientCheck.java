@@ -83,7 +83,7 @@ public final class ClientCheck {
             if (result.status() == StepResult.Status.FAILED) {
                 console.print(Console.Colour.RED.of("FAILED  " + step.claim()));
                 console.print("        " + result.detail());
-                console.print("        see its logs in " + logs + ", and docs/reference/client-protocol.md");
+                console.print("        see its logs in " + logs + ", and docs/more/client-libraries.md");
                 ready.remove(step.workload());
                 items.add(new Item.Check(step.claim(), 1, 1));
                 break;

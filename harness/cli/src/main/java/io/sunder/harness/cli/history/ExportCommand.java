@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  sunder export history.jsonl --format edn | less",
             "  sunder export latest --trace -o trace.jsonl",
             "",
-            "Every format of a history can be imported again. docs/reference/import-export.md lists the columns of csv."
+            "Every format of a history can be imported again. docs/reference/histories.md lists the columns of csv."
         })
 public final class ExportCommand implements Runnable {
     @Parameters(paramLabel = "HISTORY", description = "A history file, or a run such as latest; - is standard input.")

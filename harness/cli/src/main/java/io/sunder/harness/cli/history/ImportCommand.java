@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  sunder import --acknowledged sent.txt --read-back received.txt -o history.jsonl",
             "  kcat -C -J -b localhost:9092 -t orders -e | sunder import - -o history.jsonl",
             "",
-            "Assumptions are reported on standard error, and explained in docs/reference/import-export.md."
+            "Assumptions are reported on standard error, and explained in docs/reference/histories.md."
         })
 public final class ImportCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "The files to import; - is standard input.")

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * The remedies that may help a run with a verdict. Each undoes one clause with which the contract permits the harm; see
- * {@code docs/explanation/contract.md}.
+ * {@code docs/contributing/contract.md}.
  */
 final class Remedies {
 

@@ -1,4 +1,4 @@
-# A mistake for each kind of anomaly that no other saved run shows. See docs/explanation/mutants.md for the keys.
+# A mistake for each kind of anomaly that no other saved run shows. See docs/contributing/testing.md for the keys.
 mutants:
   - name: min-isr-ignored
     area: replication

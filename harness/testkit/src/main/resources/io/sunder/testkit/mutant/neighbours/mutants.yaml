@@ -1,5 +1,5 @@
 # A mistake in each method that has a recognized bug, unless the tuning set has one. Its damage must not pass as that bug.
-# See docs/explanation/mutants.md for the keys.
+# See docs/contributing/testing.md for the keys.
 mutants:
   - name: committed-batches-discarded
     area: compaction

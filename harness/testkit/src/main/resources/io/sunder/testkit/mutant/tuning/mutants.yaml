@@ -1,4 +1,4 @@
-# The mutants with which the search may be tuned. See docs/explanation/mutants.md for the keys.
+# The mutants with which the search may be tuned. See docs/contributing/testing.md for the keys.
 mutants:
   - name: isr-join-before-epoch-start
     area: replication
