@@ -17,21 +17,26 @@ def navigation():
     """Returns a section for each heading of the index, and an entry for each list item that starts with a link."""
     top = [{"Home": "README.md"}]
     sections = [top]
-    for line in (DOCS / "README.md").read_text(encoding="utf-8").splitlines():
+    index = (DOCS / "README.md").read_text(encoding="utf-8")
+    for line in index.splitlines():
         if heading := re.match(r"#(#+) (.+)", line):
             sections[len(heading[1]):] = [[]]
             sections[-2].append({heading[2]: sections[-1]})
         elif item := re.match(r"- \[(.+?)]\(([\w/.-]+\.md)\)", line):
-            sections[-1].append({item[1]: with_subpages(item[2])})
+            sections[-1].append({item[1]: with_subpages(item[2], index)})
     return top
 
 
-def with_subpages(page):
-    """The pages in the directory NAME follow NAME.md or NAME/README.md, in the order in which that links to them."""
+def with_subpages(page, index):
+    """The pages in the directory NAME follow NAME.md or NAME/README.md, in the order in which that links to them.
+
+    A page that the index lists appears only there.
+    """
     folder = DOCS / page.removesuffix(".md").removesuffix("/README")
     linked = re.findall(r"]\(([\w/.-]+\.md)", (DOCS / page).read_text(encoding="utf-8")) if folder.is_dir() else []
     paths = dict.fromkeys((DOCS / page).parent / link for link in linked)
     subpages = [path.relative_to(DOCS).as_posix() for path in paths if path.parent == folder and path != DOCS / page]
+    subpages = [subpage for subpage in subpages if f"]({subpage})" not in index]
     return [{"Overview": page}, *subpages] if subpages else page
 
 

@@ -42,8 +42,11 @@ class ContractTableTest {
     @Test
     void everyRowMatchesTheCheckers() throws IOException {
         String document = Files.readString(DOCUMENT);
-        List<String> written =
-                document.lines().filter(line -> line.startsWith("| `")).toList();
+        List<String> written = document.lines()
+                .dropWhile(line -> !line.startsWith("<!-- generated: anomalies"))
+                .takeWhile(line -> !line.startsWith("<!-- end"))
+                .filter(line -> line.startsWith("| `"))
+                .toList();
         List<String> computed = Arrays.stream(AnomalyKind.values())
                 .filter(kind -> !kind.isInvariant())
                 .flatMap(kind -> lines(kind, written).stream())

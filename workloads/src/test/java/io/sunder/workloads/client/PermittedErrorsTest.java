@@ -34,7 +34,9 @@ class PermittedErrorsTest {
     @Test
     void theDocsListTheSameErrors() throws IOException {
         Set<String> documented = Files.readAllLines(Path.of("../docs/reference/anomalies.md")).stream()
-                .filter(line -> line.startsWith("| ") && !line.startsWith("| Call"))
+                .dropWhile(line -> !line.startsWith("| Call"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("| "))
                 .flatMap(row ->
                         Stream.of(row.split(" \\| ", -1)[2].replace("`", "").split(", ", -1)))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -30,7 +30,7 @@ class SupportedApiTest {
     private static final Path ROOT = Path.of("../..");
     private static final Path DOCUMENTATION = ROOT.resolve("docs/junit.md");
     private static final Path SIGNATURES = Path.of("src/test/resources/supported-api.txt");
-    private static final Pattern LISTED_TYPE = Pattern.compile("(?m)^\\| `(io\\.sunder[\\w.]+)`");
+    private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `(io\\.sunder[\\w.]+)` \\| (.+) \\|$");
     private static final Pattern TYPE_NAME = Pattern.compile("\\b[a-z]\\w*(\\.[a-z]\\w*)*\\.[A-Z][\\w$]*");
     private static final List<String> ALLOWED_PACKAGES = List.of("java.", "org.junit.");
 
@@ -101,9 +101,11 @@ class SupportedApiTest {
 
     private static List<Class<?>> supportedTypes() throws IOException, ClassNotFoundException {
         List<Class<?>> types = new ArrayList<>();
-        for (MatchResult listed :
-                LISTED_TYPE.matcher(Files.readString(DOCUMENTATION)).results().toList()) {
-            withNestedTypes(Class.forName(listed.group(1))).forEach(types::add);
+        for (MatchResult row :
+                PACKAGE_ROW.matcher(Files.readString(DOCUMENTATION)).results().toList()) {
+            for (String name : row.group(2).replace("`", "").split(", ", -1)) {
+                withNestedTypes(Class.forName(row.group(1) + "." + name)).forEach(types::add);
+            }
         }
         types.sort(Comparator.comparing(Class::getName));
         return types;

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The value of an observer event about the application under test. The events are specified in
+ * The value of an observer event about the application under test. The events are listed in
  * {@code docs/reference/histories.md}. Instances are numbered from 1.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")

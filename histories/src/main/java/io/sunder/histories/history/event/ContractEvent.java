@@ -9,7 +9,7 @@ import io.sunder.histories.history.StrictJson.Minimum;
 import java.util.OptionalLong;
 
 /**
- * The value of an observer event about a change of a topic's {@code Contract} during a run. The events are specified in
+ * The value of an observer event about a change of a topic's {@code Contract} during a run. The events are listed in
  * {@code docs/reference/histories.md}.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")

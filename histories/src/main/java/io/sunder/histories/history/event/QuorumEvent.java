@@ -7,7 +7,7 @@ import io.sunder.histories.history.EventType;
 import java.util.List;
 
 /**
- * The value of an observer event about the controller quorum or the cluster's metadata. The events are specified in
+ * The value of an observer event about the controller quorum or the cluster's metadata. The events are listed in
  * {@code docs/reference/histories.md}. Controllers have Sunder's ids, from 101.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")

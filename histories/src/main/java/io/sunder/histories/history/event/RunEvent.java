@@ -2,7 +2,7 @@ package io.sunder.histories.history.event;
 
 /**
  * An event of a history that is no client operation. The recorder and all readers share these records, whose JSON is
- * specified in {@code docs/reference/histories.md}. An {@code asOf} is the next unused event index at the time at
+ * outlined in {@code docs/reference/histories.md}. An {@code asOf} is the next unused event index at the time at
  * which the request for the reported state was sent.
  */
 public sealed interface RunEvent permits NemesisEvent, ObserverEvent {
