@@ -28,7 +28,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
 import io.sunder.histories.verdict.AnomalyKind;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,20 +37,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the findings in a job's journal with a reference, one run at a time, and appends the answers to the journal.
- * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers. A long outage in a
- * run without findings becomes an {@link OutageLead}.
+ * Each finding becomes a {@link Question}, which the {@link Evidence} of the runs so far answers. Long outages in
+ * runs without findings are compared by {@link OutageLeads}.
  */
 final class ReferenceComparison implements ReferenceBuild.Session {
-
-    private static final Comparator<OutageLead> BY_LENGTH =
-            Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
 
     private final Reference reference;
     private final TriagedJob job;
@@ -60,22 +54,18 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     private final ResultListener listener;
     private final ReferenceCache cache;
     private final Questions questions;
+    private final OutageLeads leads;
 
     /** The scenarios of the questions, by their fingerprints. */
     private final Map<String, ComparedScenario> scenarios = new LinkedHashMap<>();
 
     /**
-     * The results that have their questions, or that an earlier call has decided. One without a verdict is repeated.
+     * The results whose questions have been added, or that an earlier invocation has decided. A result without a
+     * verdict is never included, because its run is repeated.
      */
     private final Set<RunKey> reviewed = new HashSet<>();
 
-    /** The longest outage of each scenario that has a long one. */
-    private final Map<ComparedScenario, OutageLead> leads = new LinkedHashMap<>();
-
-    /** The results whose outages have been considered. */
-    private final Set<RunKey> measured = new HashSet<>();
-
-    /** The time of the runs for each result that the journal does not have yet. */
+    /** For each result, the time of its comparison runs that has not yet been written to the journal. */
     private final Map<RunKey, Double> unsavedSeconds = new HashMap<>();
 
     /**
@@ -92,6 +82,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         this.listener = listener;
         this.cache = ReferenceCache.read(reference.cacheFile(job.name()));
         this.questions = new Questions(reference.toString());
+        this.leads = new OutageLeads(this, reference, job, journal, runner, listener);
         Set<ReferenceAnswer> open =
                 Set.of(ReferenceAnswer.PENDING, ReferenceAnswer.PRESUMED, ReferenceAnswer.REGRESSION);
         journal.latest().stream()
@@ -116,7 +107,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
             return;
         }
         if (OutageLead.isCandidate(earlier)) {
-            addLead(earlier);
+            leads.add(earlier);
             return;
         }
         Triaged triaged = earlier.findings().triaged();
@@ -147,18 +138,22 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         return attributions;
     }
 
-    /** Only the violations of an added result count. What else its run failed to test, this job did not ask of it. */
-    private static RunSummary withoutGaps(RunSummary result) {
+    /**
+     * Removes the gaps of a result that the comparison adds. The job has not planned its run, so only its violations
+     * count.
+     */
+    static RunSummary withoutGaps(RunSummary result) {
         return withGaps(result, List.of());
     }
 
-    private static RunSummary withGaps(RunSummary result, List<String> gaps) {
+    static RunSummary withGaps(RunSummary result, List<String> gaps) {
         RunFindings found = result.findings();
         return result.withFindings(
                 new RunFindings(found.groups(), gaps, found.expectedAnomalies(), found.guarantees(), found.triaged()));
     }
 
-    private RunSummary add(RunSummary result) {
+    /** Adds a result that is not one of the job's own runs to the journal, under an unused key. */
+    RunSummary add(RunSummary result) {
         return journal.add(result.withKey(job.keyOfAdded(result)));
     }
 
@@ -187,7 +182,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 : split.withFindings(split.findings().withTriaged(new Triaged(first, 0, steps(result), Stage.FOUND)));
     }
 
-    private static long steps(RunSummary result) {
+    static long steps(RunSummary result) {
         return result.directory()
                 .flatMap(run ->
                         RunException.wrapIo(run.path() + " cannot be read", () -> SimulationRecord.read(run.path())))
@@ -198,105 +193,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public List<ComparisonRun> review() {
         answerNewFindings();
-        journal.latest().stream()
-                .filter(result -> OutageLead.isCandidate(result) && measured.add(result.key()))
-                .forEach(this::addLead);
-        return Stream.<ComparisonRun>concat(questions.next().stream().map(Offer::new), leadOffers())
+        leads.addFromJournal();
+        return Stream.<ComparisonRun>concat(questions.next().stream().map(Offer::new), leads.nextRuns())
                 .sorted(Comparator.comparing(ComparisonRun::urgency))
                 .toList();
-    }
-
-    private void addLead(RunSummary result) {
-        Optional<RunSettings> settings = result.origin().flatMap(job::recreate);
-        if (settings.isPresent()
-                && OutageLead.isLead(result, settings.get().scenario().limits())) {
-            ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
-            leads.merge(
-                    scenario,
-                    new OutageLead(result, scenario, settings.get().scenario().limits()),
-                    BinaryOperator.maxBy(BY_LENGTH));
-        }
-    }
-
-    /** Returns the next run of each lead, the longest outage first. One proven lead is enough to fail its work. */
-    private Stream<LeadOffer> leadOffers() {
-        return openLeads().flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
-    }
-
-    private Stream<OutageLead> openLeads() {
-        Set<String> failed = journal.latest().stream()
-                .filter(result -> result.findings().groups().stream()
-                        .anyMatch(group -> isOutage(group) && result.findings().is(ReferenceAnswer.REGRESSION, group)))
-                .flatMap(result -> result.origin().stream())
-                .map(Origin::work)
-                .collect(Collectors.toSet());
-        return leads.values().stream()
-                .filter(lead -> !failed.contains(lead.origin.work()))
-                .sorted(BY_LENGTH.reversed());
-    }
-
-    private static boolean isOutage(ViolationGroup group) {
-        return group.signature().anomaly() == AnomalyKind.UNAVAILABLE;
-    }
-
-    private final class LeadOffer implements ComparisonRun {
-        private final OutageLead lead;
-        private final Urgency urgency;
-
-        LeadOffer(OutageLead lead, Urgency urgency) {
-            this.lead = lead;
-            this.urgency = urgency;
-        }
-
-        @Override
-        public Urgency urgency() {
-            return urgency;
-        }
-
-        @Override
-        public Duration savingsNeeded() {
-            return Duration.ZERO;
-        }
-
-        /** A proof is followed by its finding in the same step, so that the job cannot end between them. */
-        @Override
-        public void execute() throws InterruptedException {
-            listener.triaging("comparing outages: " + lead.describe(reference.toString()));
-            if (!lead.isProven()) {
-                sample(new Sample(
-                        lead.scenario, lead.result.key(), lead.origin, lead.needsReference(), lead.nextSeed()));
-            }
-            if (lead.isProven()) {
-                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT), runner.executor())
-                        .ifPresent(result -> addDemonstration(lead, result));
-            }
-        }
-    }
-
-    /** Adds a run that has exceeded the limit of a proven lead to the journal, as a regression. */
-    private void addDemonstration(OutageLead lead, RunSummary run) {
-        RunSummary result = withoutGaps(run).against(job.baseline());
-        Map<ViolationGroup, FindingAttribution> answers = result.findings().groups().stream()
-                .filter(ReferenceComparison::isOutage)
-                .collect(Collectors.toMap(
-                        group -> group.withTicket(Optional.empty()), group -> lead.attribution(reference.toString())));
-        if (answers.isEmpty()) {
-            if (!keepIfNews(
-                    run,
-                    new Sample(
-                            lead.scenario,
-                            lead.result.key(),
-                            lead.origin,
-                            false,
-                            run.key().seed()))) {
-                run.deleteRun();
-            }
-            return;
-        }
-        listener.compared(add(
-                result.withFindings(result.findings().withTriaged(new Triaged(answers, 0, steps(run), Stage.FOUND)))
-                        .withOrigin(lead.origin.withSeed(run.key().seed()))
-                        .withRemark("its max-unavailable is three times the longest outage on " + reference)));
     }
 
     private final class Offer implements ComparisonRun {
@@ -345,7 +245,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                 .toList();
         Optional<RunSettings> settings =
                 compared.isEmpty() ? Optional.empty() : result.origin().flatMap(job::recreate);
-        if (settings.isEmpty() || isDemonstration(result, settings.get())) {
+        if (settings.isEmpty() || OutageLeads.isDemonstration(result, settings.get())) {
             return;
         }
         ComparedScenario scenario = scenario(result.origin().orElseThrow(), settings.get());
@@ -366,13 +266,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         }
     }
 
-    /** Returns whether a result has exceeded a limit that its scenario lacks. Its lead stands for it. */
-    private static boolean isDemonstration(RunSummary result, RunSettings settings) {
-        return settings.scenario().limits().maxUnavailable().isEmpty()
-                && result.findings().groups().stream().anyMatch(ReferenceComparison::isOutage);
-    }
-
-    private ComparedScenario scenario(Origin origin, RunSettings settings) {
+    ComparedScenario scenario(Origin origin, RunSettings settings) {
         ComparedScenario created = new ComparedScenario(reference, origin.work(), settings);
         return scenarios.computeIfAbsent(created.fingerprint, fingerprint -> {
             created.build.ifPresent(build -> {
@@ -384,9 +278,10 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     }
 
     /** A run of a scenario on one of the builds, for the result with this key and origin. */
-    private record Sample(ComparedScenario scenario, RunKey key, Origin origin, boolean onReference, long seed) {}
+    record Sample(ComparedScenario scenario, RunKey key, Origin origin, boolean onReference, long seed) {}
 
-    private void sample(Sample run) throws InterruptedException {
+    /** Executes a run, adds it to the evidence of its scenario, and saves the answers that change. */
+    void sample(Sample run) throws InterruptedException {
         RunSettings own = run.scenario().withSeed(run.seed());
         // Signatures need the dumps, which come with the report.
         PlannedRun planned =
@@ -417,8 +312,11 @@ final class ReferenceComparison implements ReferenceBuild.Session {
         saveCache();
     }
 
-    /** A run of the build becomes a result if it has a finding of which the job has no run in this scenario. */
-    private boolean keepIfNews(RunSummary sample, Sample run) {
+    /**
+     * Adds a run of the build under test to the journal, and returns true, if it has a finding for which the job has no
+     * run in this scenario yet.
+     */
+    boolean keepIfNews(RunSummary sample, Sample run) {
         ComparedScenario scenario = run.scenario();
         RunSummary prepared = prepare(withoutGaps(sample).against(job.baseline()));
         boolean news = Finding.split(prepared).stream()
@@ -463,37 +361,11 @@ final class ReferenceComparison implements ReferenceBuild.Session {
     @Override
     public void save() {
         answerNewFindings();
-        Stream<RunKey> ofLeads =
-                leads.values().stream().map(lead -> lead.result.key()).filter(measured::contains);
-        Stream.concat(questions.stream().map(question -> question.key), ofLeads)
+        Stream.concat(questions.stream().map(question -> question.key), leads.keysInJournal())
                 .distinct()
                 .forEach(this::update);
-        List<OutageLead> likely =
-                openLeads().filter(OutageLead::needsAnotherJob).toList();
-        leads.values().forEach(lead -> markLikely(lead, likely.contains(lead)));
+        leads.markLikelyRegressions();
         saveCache();
-    }
-
-    /** A likely regression without its finding keeps the job from passing, as a gap in the result of its lead. */
-    private void markLikely(OutageLead lead, boolean likely) {
-        String gap = "its outage is probably much longer than on " + reference + ", but the comparison is unfinished";
-        Optional<RunSummary> saved = journal.latest().stream()
-                .filter(result -> result.origin().equals(Optional.of(lead.origin)))
-                .findFirst();
-        if (likely
-                != saved.filter(result -> result.findings().gaps().contains(gap))
-                        .isPresent()) {
-            RunKey key = saved.orElseGet(
-                            () -> add(withoutGaps(lead.result).withRunPath("").withSeconds(0)))
-                    .key();
-            journal.update(key, result -> {
-                List<String> gaps = new ArrayList<>(result.findings().gaps());
-                if (!gaps.remove(gap)) {
-                    gaps.add(gap);
-                }
-                return withGaps(result, gaps);
-            });
-        }
     }
 
     private void saveCache() {
@@ -531,10 +403,7 @@ final class ReferenceComparison implements ReferenceBuild.Session {
                         result);
             }
         }
-        Stream<RunSummary> lead = Stream.ofNullable(leads.get(scenario))
-                .filter(OutageLead::needsAnotherJob)
-                .map(open -> open.result);
-        return Stream.concat(byKind.values().stream(), lead)
+        return Stream.concat(byKind.values().stream(), leads.forNextJob(scenario).stream())
                 .distinct()
                 .<JsonNode>map(ResultFile::toJson)
                 .toList();

@@ -1,0 +1,221 @@
+package io.sunder.extension.hunt.reference;
+
+import io.sunder.extension.hunt.reference.ReferenceComparison.Sample;
+import io.sunder.harness.campaign.runs.FindingAttribution;
+import io.sunder.harness.campaign.runs.Origin;
+import io.sunder.harness.campaign.runs.ParallelRunner;
+import io.sunder.harness.campaign.runs.PlannedRun;
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.ResultListener;
+import io.sunder.harness.campaign.runs.RunFindings.Stage;
+import io.sunder.harness.campaign.runs.RunFindings.Triaged;
+import io.sunder.harness.campaign.runs.RunKey;
+import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.triage.ComparisonRun;
+import io.sunder.harness.campaign.triage.TriagedJob;
+import io.sunder.harness.campaign.triage.Urgency;
+import io.sunder.harness.decision.ReferenceAnswer;
+import io.sunder.harness.diagnosis.ViolationGroup;
+import io.sunder.harness.run.plan.RunSettings;
+import io.sunder.harness.run.plan.SimulationOptions.FollowUp;
+import io.sunder.histories.verdict.AnomalyKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a {@link ReferenceComparison} that looks for longer outages. It keeps one {@link OutageLead} for each
+ * scenario with a long outage, offers the runs that these need, and records their conclusions in the journal. Not
+ * thread-safe.
+ */
+final class OutageLeads {
+    private static final Comparator<OutageLead> BY_LENGTH =
+            Comparator.comparingLong(lead -> lead.result.liveness().unavailableMs());
+
+    private final ReferenceComparison comparison;
+    private final Reference reference;
+    private final TriagedJob job;
+    private final ResultFile journal;
+    private final ParallelRunner runner;
+    private final ResultListener listener;
+
+    /** The longest outage of each scenario that has a long one. */
+    private final Map<ComparedScenario, OutageLead> leads = new LinkedHashMap<>();
+
+    /** The results in the journal whose outages have been considered. */
+    private final Set<RunKey> measured = new HashSet<>();
+
+    OutageLeads(
+            ReferenceComparison comparison,
+            Reference reference,
+            TriagedJob job,
+            ResultFile journal,
+            ParallelRunner runner,
+            ResultListener listener) {
+        this.comparison = comparison;
+        this.reference = reference;
+        this.job = job;
+        this.journal = journal;
+        this.runner = runner;
+        this.listener = listener;
+    }
+
+    /** Considers the outages of the results that the journal has gained since the last call. */
+    void addFromJournal() {
+        journal.latest().stream()
+                .filter(result -> OutageLead.isCandidate(result) && measured.add(result.key()))
+                .forEach(this::add);
+    }
+
+    /** Makes a result the lead of its scenario, if its outage is long enough and the longest so far. */
+    void add(RunSummary result) {
+        Optional<RunSettings> settings = result.origin().flatMap(job::recreate);
+        if (settings.isPresent()
+                && OutageLead.isLead(result, settings.get().scenario().limits())) {
+            ComparedScenario scenario = comparison.scenario(result.origin().orElseThrow(), settings.get());
+            leads.merge(
+                    scenario,
+                    new OutageLead(result, scenario, settings.get().scenario().limits()),
+                    BinaryOperator.maxBy(BY_LENGTH));
+        }
+    }
+
+    /** Returns the next run of each open lead, the longest outage first. */
+    Stream<ComparisonRun> nextRuns() {
+        return openLeads().flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
+    }
+
+    /** Returns the keys of the leads that were found in the journal, rather than in the cache of an earlier job. */
+    Stream<RunKey> keysInJournal() {
+        return leads.values().stream().map(lead -> lead.result.key()).filter(measured::contains);
+    }
+
+    /** Returns the result with the lead of a scenario, if the next job should continue to compare it. */
+    Optional<RunSummary> forNextJob(ComparedScenario scenario) {
+        return Optional.ofNullable(leads.get(scenario))
+                .filter(OutageLead::needsAnotherJob)
+                .map(open -> open.result);
+    }
+
+    /** Keeps the job from passing while an outage is probably a regression, but no run has shown it as a violation. */
+    void markLikelyRegressions() {
+        List<OutageLead> likely =
+                openLeads().filter(OutageLead::needsAnotherJob).toList();
+        leads.values().forEach(lead -> markLikely(lead, likely.contains(lead)));
+    }
+
+    /**
+     * Returns whether a result has exceeded a {@code max-unavailable} that a lead has added to its scenario. The lead
+     * has already compared that outage with the reference.
+     */
+    static boolean isDemonstration(RunSummary result, RunSettings settings) {
+        return settings.scenario().limits().maxUnavailable().isEmpty()
+                && result.findings().groups().stream().anyMatch(OutageLeads::isOutage);
+    }
+
+    /** Returns the leads whose {@link Origin#work} has no outage that is a regression yet. One is enough to fail it. */
+    private Stream<OutageLead> openLeads() {
+        Set<String> failed = journal.latest().stream()
+                .filter(result -> result.findings().groups().stream()
+                        .anyMatch(group -> isOutage(group) && result.findings().is(ReferenceAnswer.REGRESSION, group)))
+                .flatMap(result -> result.origin().stream())
+                .map(Origin::work)
+                .collect(Collectors.toSet());
+        return leads.values().stream()
+                .filter(lead -> !failed.contains(lead.origin.work()))
+                .sorted(BY_LENGTH.reversed());
+    }
+
+    private static boolean isOutage(ViolationGroup group) {
+        return group.signature().anomaly() == AnomalyKind.UNAVAILABLE;
+    }
+
+    /** Adds a gap to the result of a lead if it is a likely regression, and otherwise removes that gap. */
+    private void markLikely(OutageLead lead, boolean likely) {
+        String gap = "its outage is probably much longer than on " + reference + ", but the comparison is unfinished";
+        Optional<RunSummary> saved = journal.latest().stream()
+                .filter(result -> result.origin().equals(Optional.of(lead.origin)))
+                .findFirst();
+        boolean marked =
+                saved.filter(result -> result.findings().gaps().contains(gap)).isPresent();
+        if (likely != marked) {
+            RunKey key = saved.orElseGet(() -> comparison.add(ReferenceComparison.withoutGaps(lead.result)
+                            .withRunPath("")
+                            .withSeconds(0)))
+                    .key();
+            journal.update(key, result -> {
+                List<String> gaps = new ArrayList<>(result.findings().gaps());
+                if (!gaps.remove(gap)) {
+                    gaps.add(gap);
+                }
+                return ReferenceComparison.withGaps(result, gaps);
+            });
+        }
+    }
+
+    /** Adds a run that has exceeded the limit of a proven lead to the journal, as a regression. */
+    private void addDemonstration(OutageLead lead, RunSummary run) {
+        RunSummary result = ReferenceComparison.withoutGaps(run).against(job.baseline());
+        Map<ViolationGroup, FindingAttribution> answers = result.findings().groups().stream()
+                .filter(OutageLeads::isOutage)
+                .collect(Collectors.toMap(
+                        group -> group.withTicket(Optional.empty()), group -> lead.attribution(reference.toString())));
+        long seed = run.key().seed();
+        if (answers.isEmpty()) {
+            if (!comparison.keepIfNews(run, new Sample(lead.scenario, lead.result.key(), lead.origin, false, seed))) {
+                run.deleteRun();
+            }
+            return;
+        }
+        Triaged triaged = new Triaged(answers, 0, ReferenceComparison.steps(run), Stage.FOUND);
+        listener.compared(comparison.add(result.withFindings(result.findings().withTriaged(triaged))
+                .withOrigin(lead.origin.withSeed(seed))
+                .withRemark("its max-unavailable is three times the longest outage on " + reference)));
+    }
+
+    private final class LeadOffer implements ComparisonRun {
+        private final OutageLead lead;
+        private final Urgency urgency;
+
+        LeadOffer(OutageLead lead, Urgency urgency) {
+            this.lead = lead;
+            this.urgency = urgency;
+        }
+
+        @Override
+        public Urgency urgency() {
+            return urgency;
+        }
+
+        @Override
+        public Duration savingsNeeded() {
+            return Duration.ZERO;
+        }
+
+        /**
+         * Executes the next run of the lead. If the lead is then proven, this also executes the run that should show
+         * the outage as a violation, so that the job's budget cannot end between the two.
+         */
+        @Override
+        public void execute() throws InterruptedException {
+            listener.triaging("comparing outages: " + lead.describe(reference.toString()));
+            if (!lead.isProven()) {
+                comparison.sample(new Sample(
+                        lead.scenario, lead.result.key(), lead.origin, lead.needsReference(), lead.nextSeed()));
+            }
+            if (lead.isProven()) {
+                runner.sample(PlannedRun.of(lead.nextDemonstration()).withFollowUp(FollowUp.REPORT), runner.executor())
+                        .ifPresent(result -> addDemonstration(lead, result));
+            }
+        }
+    }
+}
