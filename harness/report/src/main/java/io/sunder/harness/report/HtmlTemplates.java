@@ -73,9 +73,14 @@ public final class HtmlTemplates {
      * working directory, if it lies below that.
      */
     public static String shellWord(Path path) {
-        Path here = Path.of("").toAbsolutePath();
-        String text = (path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path).toString();
+        String text = relative(path).toString();
         return shellQuote(text.startsWith("-") || text.startsWith("@") ? "./" + text : text);
+    }
+
+    /** Returns a path relative to the working directory, if it lies below that. */
+    public static Path relative(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        return path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path;
     }
 
     /** Quotes an argument for a shell, if necessary. */

@@ -9,7 +9,7 @@ import io.sunder.harness.decision.ReferenceAnswer;
 import io.sunder.harness.decision.Result;
 import io.sunder.harness.diagnosis.Signature;
 import io.sunder.harness.diagnosis.ViolationGroup;
-import java.nio.file.Path;
+import io.sunder.harness.report.HtmlTemplates;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -149,12 +149,7 @@ final class CauseSummary {
                 + "; see " + shown.run.key()
                 + shown.run
                         .directory()
-                        .map(run -> " in " + relative(run.path()))
+                        .map(run -> " in " + HtmlTemplates.relative(run.path()))
                         .orElse("");
-    }
-
-    private static Path relative(Path run) {
-        Path here = Path.of("").toAbsolutePath();
-        return run.startsWith(here) ? here.relativize(run) : run;
     }
 }

@@ -51,8 +51,7 @@ public final class NextCommands {
 
     /** Returns a path relative to the working directory, if it lies below that. */
     public static Path relative(Path path) {
-        Path here = Path.of("").toAbsolutePath();
-        return path.startsWith(here) && !path.equals(here) ? here.relativize(path) : path;
+        return HtmlTemplates.relative(path);
     }
 
     private static boolean isSameFile(Path one, Path other) {
