@@ -50,7 +50,9 @@ class MutatorsTest {
         Set<String> missing = new TreeSet<>();
         for (AnomalyKind kind : AnomalyKind.values()) {
             // Generated histories have no protocol trace; see InvariantCheckTest.
-            if (Mutators.of(kind).isEmpty() == !(EXEMPT.containsKey(kind.json()) || kind.isInvariant())) {
+            boolean hasReason = EXEMPT.containsKey(kind.json()) || kind.isInvariant();
+            boolean hasMutator = Mutators.all().stream().anyMatch(mutator -> mutator.kind() == kind);
+            if (hasMutator == hasReason) {
                 missing.add(kind.json());
             }
         }

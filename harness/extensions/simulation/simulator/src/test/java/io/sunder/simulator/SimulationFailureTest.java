@@ -13,6 +13,7 @@ import io.sunder.simulator.testing.InSimulatorJvm;
 import io.sunder.simulator.testing.RealAndSimulated;
 import io.sunder.simulator.testing.Simulations;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.Map;
@@ -123,7 +124,7 @@ class SimulationFailureTest {
 
     @InSimulatorJvm
     void aBusyLoopEndsAtTheTimeLimitWithItsStack() throws Exception {
-        try (StepTrace trace = StepTrace.hashOnly()) {
+        try (StepTrace trace = new StepTrace(OutputStream.nullOutputStream())) {
             Simulation simulation = new Simulation(1, trace);
             SimulationFailure failure = catchThrowableOfType(
                     SimulationFailure.class,
@@ -146,7 +147,7 @@ class SimulationFailureTest {
     void theWatchdogReportsTheStackOfALoopThatTheSimulatorCannotSee() throws Exception {
         CompletableFuture<SimulationFailure> stuck = new CompletableFuture<>();
         Semaphore released = new Semaphore(0);
-        try (StepTrace trace = StepTrace.hashOnly()) {
+        try (StepTrace trace = new StepTrace(OutputStream.nullOutputStream())) {
             Simulation simulation = new Simulation(1, trace);
             simulation.run(Simulations.spec("test"), Simulations.TIME_LIMIT, () -> {
                 simulation.schedule(0, () -> watch(simulation, stuck, released));

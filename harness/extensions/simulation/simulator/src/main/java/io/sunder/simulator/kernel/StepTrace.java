@@ -46,11 +46,6 @@ public final class StepTrace implements Closeable {
                 new BufferedOutputStream(new DeflaterOutputStream(destination, deflater), BUFFER_BYTES));
     }
 
-    /** Returns a trace that only computes the hash. */
-    public static StepTrace hashOnly() {
-        return new StepTrace(OutputStream.nullOutputStream());
-    }
-
     void started(int thread, String name) {
         threads.add(name);
         try {

@@ -24,7 +24,7 @@ public final class Simulations {
 
     /** Runs a simulation, and returns the hash of its trace. */
     public static String run(long seed, Simulation.Program driver) throws IOException {
-        try (StepTrace trace = StepTrace.hashOnly()) {
+        try (StepTrace trace = new StepTrace(OutputStream.nullOutputStream())) {
             new Simulation(seed, trace).run(spec("test"), TIME_LIMIT, driver);
             return trace.hash();
         }
