@@ -1,6 +1,7 @@
 package io.sunder.harness.cli.option;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.cli.warning.ScenarioWarnings;
 import io.sunder.harness.decision.Item;
 import io.sunder.harness.error.ScenarioException;
 import io.sunder.harness.error.UsageException;
@@ -12,7 +13,6 @@ import io.sunder.harness.run.plan.RunSettings;
 import io.sunder.harness.run.plan.RuntimeChoice;
 import io.sunder.harness.scenario.Overrides;
 import io.sunder.harness.scenario.Scenario;
-import io.sunder.harness.scenario.ScenarioWarnings;
 import io.sunder.histories.history.Requirements;
 import io.sunder.histories.verdict.Printable;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import io.sunder.harness.broker.Target;
 import io.sunder.harness.cluster.RemoteStore;
@@ -6,6 +6,8 @@ import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.link.MisdirectedLinks;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.scenario.Racks;
+import io.sunder.harness.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,7 +57,7 @@ public final class ScenarioWarnings {
                         .stream());
     }
 
-    /** After an earlier fault, the node of a name need not have its role any more. */
+    /** Returns whether a fault uses a named node, which an earlier fault may have moved out of its role. */
     private static boolean mayHaveOutdatedNames(Scenario scenario, FaultSpec spec) {
         return scenario.faults().indexOf(spec) > 0
                 && spec.fault().selectors().stream().anyMatch(NamedSelector.class::isInstance);

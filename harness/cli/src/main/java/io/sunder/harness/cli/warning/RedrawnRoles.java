@@ -1,9 +1,11 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.Selector.ClusterRole;
 import io.sunder.harness.fault.Selector.PartitionRole;
 import io.sunder.harness.fault.nemesis.FaultSpec;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.TopicSpec;
 import io.sunder.histories.history.PartitionName;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,14 +36,17 @@ final class RedrawnRoles {
                         + role.getKey() + "}' and use the name");
     }
 
-    /** A follower in the ISR is also a follower, so one mention of each is the same mistake. */
+    /** Treats {@code isr-follower} as {@code follower}, because using one of each is the same mistake. */
     private static Selector widened(Selector selector) {
         return selector instanceof Selector.ByPartitionRole role
                 ? new Selector.ByPartitionRole(PartitionRole.FOLLOWER, role.partition())
                 : selector;
     }
 
-    /** Of two nodes, only one is a follower, a standby or the other one, and a majority is both. */
+    /**
+     * Returns whether a role can select different nodes. With two nodes it cannot: only one is a follower, a standby or
+     * the other one, and a majority is both.
+     */
     private static boolean hasChoice(Selector selector, Scenario scenario) {
         int nodes = selector.isController()
                 ? scenario.cluster().controllers()

@@ -1,9 +1,10 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import io.sunder.harness.fault.Fault;
 import io.sunder.harness.fault.Selector;
 import io.sunder.harness.fault.link.LinkFault;
 import io.sunder.harness.link.FrameEffect;
+import io.sunder.harness.scenario.Scenario;
 import io.sunder.workloads.workload.WorkloadIds;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,10 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

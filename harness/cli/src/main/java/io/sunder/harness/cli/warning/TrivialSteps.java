@@ -1,4 +1,4 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import io.sunder.harness.fault.NamedSelector;
 import io.sunder.harness.fault.Selector;
@@ -47,7 +47,10 @@ final class TrivialSteps {
                         || (part instanceof Selector.OtherThan not && binds(not.excluded(), name)));
     }
 
-    /** The final heal also awaits each fault with a trigger for which no step has waited. */
+    /**
+     * Returns whether the last entry is a fault that is healed as soon as it is injected. It is not if two faults with
+     * triggers follow each other, because the final heal then waits for the earlier one.
+     */
     private static boolean endsWithHealAtOnce(List<ScheduleEntry> entries) {
         return entries.get(entries.size() - 1) instanceof FaultSpec last
                 && last.isHealedAfterSteps()

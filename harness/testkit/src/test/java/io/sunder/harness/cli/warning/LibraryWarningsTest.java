@@ -1,8 +1,11 @@
-package io.sunder.harness.scenario;
+package io.sunder.harness.cli.warning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.harness.broker.Target;
+import io.sunder.harness.scenario.Scenario;
+import io.sunder.harness.scenario.ScenarioFile;
+import io.sunder.harness.scenario.ScenarioLibrary;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
