@@ -14,7 +14,6 @@ import io.sunder.harness.runtime.container.ContainerProcess;
 import io.sunder.harness.runtime.container.EngineJars;
 import io.sunder.harness.runtime.container.RunContainer;
 import io.sunder.harness.runtime.container.ShellContainer;
-import io.sunder.harness.runtime.container.Tunnel;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.sunder.harness.runtime.container;
+package io.sunder.extension.application.deployment;
 
 import io.sunder.harness.proxy.TcpRelay;
 import io.sunder.harness.proxy.TunnelMain;
@@ -18,11 +18,11 @@ import java.util.concurrent.locks.LockSupport;
  * The harness's end of a {@link TunnelMain}. Testcontainers' {@code exposeHostPorts} is similar, but needs another
  * image, shares its ports among all containers of the JVM, and does not offer them on a container's loopback interface.
  */
-public record Tunnel(InetSocketAddress entrance, String token) {
+record Tunnel(InetSocketAddress entrance, String token) {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     /** Returns whether a port inside accepts a connection. */
-    public boolean reaches(int port) {
+    boolean reaches(int port) {
         try {
             open(new Socket(), Request.CONNECT, port).close();
             return true;
@@ -32,7 +32,7 @@ public record Tunnel(InetSocketAddress entrance, String token) {
     }
 
     /** Forwards the connections to one of the addresses inside, given by its index. */
-    public TcpRelay forward(int index, TcpRelay.Upstream upstream) throws IOException {
+    TcpRelay forward(int index, TcpRelay.Upstream upstream) throws IOException {
         return new TcpRelay(
                 new Listener() {
                     @Override
@@ -47,7 +47,7 @@ public record Tunnel(InetSocketAddress entrance, String token) {
      * Offers a port inside at an address of this machine. Until a program listens on the port, the address refuses
      * connections, which a published port would not. Readiness checks and the outcomes of sends depend on that.
      */
-    public TcpRelay publish(int port, InetSocketAddress address) throws IOException {
+    TcpRelay publish(int port, InetSocketAddress address) throws IOException {
         Listener listener = new Listener() {
             @Override
             public Socket accept() throws IOException {

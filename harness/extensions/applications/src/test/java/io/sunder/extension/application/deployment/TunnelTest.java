@@ -1,4 +1,4 @@
-package io.sunder.harness.runtime.container;
+package io.sunder.extension.application.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
