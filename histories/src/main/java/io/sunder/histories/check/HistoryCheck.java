@@ -101,16 +101,7 @@ public final class HistoryCheck {
         return finished(source, history, checkers, checkers.checkPartitions(partition -> true, true));
     }
 
-    /**
-     * Checks a history and collects the findings that match a filter, including those that the verdict omits.
-     *
-     * @throws io.sunder.histories.history.HistoryException if the history is missing, unreadable or malformed
-     */
-    public static CheckedHistory examine(Path file, Predicate<Finding> filter) {
-        return examine(file, HistoryIndex.of(file), filter);
-    }
-
-    /** Checks an already indexed history and collects the findings that match a filter. */
+    /** Checks an indexed history and collects the findings that match a filter, even those that the verdict omits. */
     public static CheckedHistory examine(Path file, HistoryIndex history, Predicate<Finding> filter) {
         return examined(HistorySource.of(file), history, Optional.of(filter), Optional.empty());
     }

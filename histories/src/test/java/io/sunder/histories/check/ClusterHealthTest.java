@@ -2,6 +2,7 @@ package io.sunder.histories.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.UnknownReason;
@@ -135,7 +136,7 @@ class ClusterHealthTest {
     void findingsReachTheVerdictAndTheFilter() {
         Path file = HistoryText.write(directory, READ + STARTED + "node: 2 exited self\n" + STALLED);
         HistoryCheck.CheckedHistory checked =
-                HistoryCheck.examine(file, found -> found.kind() == AnomalyKind.NODE_EXIT);
+                HistoryCheck.examine(file, HistoryIndex.of(file), found -> found.kind() == AnomalyKind.NODE_EXIT);
         assertEquals(Verdict.Outcome.INVALID, checked.verdict().outcome());
         assertEquals(1, checked.verdict().count(AnomalyKind.NODE_EXIT));
         assertEquals(1, checked.verdict().count(AnomalyKind.NO_PROGRESS));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sunder.harness.diagnosis.Signatures;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.histories.check.HistoryCheck;
+import io.sunder.histories.check.index.HistoryIndex;
 import io.sunder.histories.notation.HistoryText;
 import io.sunder.histories.trace.FetchApi;
 import io.sunder.histories.trace.TraceFile;
@@ -54,7 +55,8 @@ class ShrunkSegmentsTest {
             }
             out.finish(new TraceSummary(TraceSummary.Status.COMPLETE, "", eventsBefore.length, 0, 0, 0, 0, 1));
         }
-        List<ViolationGroup> groups = Signatures.of(HistoryCheck.examine(file, found -> true), Optional.empty());
+        List<ViolationGroup> groups =
+                Signatures.of(HistoryCheck.examine(file, HistoryIndex.of(file), found -> true), Optional.empty());
         assertThat(groups).hasSize(1);
         return groups.get(0).signature().bugs();
     }
