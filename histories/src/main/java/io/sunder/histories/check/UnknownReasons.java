@@ -76,7 +76,10 @@ final class UnknownReasons {
         return unknown.reasons;
     }
 
-    /** The rules compare nothing across a change of the topic id, so the broker must not be able to claim one. */
+    /**
+     * Makes the verdict unknown if a topic has a new id that no fault asked for. The rules compare nothing across such
+     * a change, so a broker could otherwise hide a loss by reporting a new id.
+     */
     private void unrequestedRecreation(String partition) {
         if (history.cluster().partition(partition).mayHaveBeenRecreated(EventIndex.NONE, EventIndex.NEVER)
                 && history.faults().topicDeletion(partition).isEmpty()) {

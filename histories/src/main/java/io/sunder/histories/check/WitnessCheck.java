@@ -22,7 +22,10 @@ final class WitnessCheck {
     private final FollowerReads followerReads;
     private final Supplier<TraceSummary> reading;
 
-    /** Follows the next read of the trace if the witness is in it. A slice omits most operations, so it has none. */
+    /**
+     * Creates the check. If the witness is in the trace, it is counted during the next read of the trace. A slice is
+     * not checked, because it omits most operations.
+     */
     WitnessCheck(RunEvidence run) {
         var expectations = run.history().expectations();
         witness = expectations
@@ -46,7 +49,7 @@ final class WitnessCheck {
         }));
     }
 
-    /** A cluster that serves no client is the finding itself, and no defect of the scenario. */
+    /** Returns whether the cluster stopped serving clients. A missing witness is then no defect of the scenario. */
     private static boolean hasStalled(RunEvidence run) {
         return run.partitions().findings().stream()
                 .anyMatch(found ->

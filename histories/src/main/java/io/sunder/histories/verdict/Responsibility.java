@@ -61,7 +61,7 @@ final class Responsibility {
 
     /** Returns whether an assumption can forbid a loss, or a read that goes back, which the real settings allow. */
     private static boolean mayForbidMore(Requirements assumption, Verdict verdict) {
-        // A contract covers neither the acks of the user's own clients nor an election that a fault requests.
+        // The recorded contract has neither the acks of the user's own clients, nor the elections that faults request.
         boolean overridesEvents = (assumption.hasSetting("acks")
                         && !verdict.riskySettings().isEmpty())
                 || (assumption.forbidsUncleanElections() && !verdict.faults().isEmpty());

@@ -37,7 +37,10 @@ import org.slf4j.LoggerFactory;
 final class WatchedClients implements KafkaClients {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedClients.class);
 
-    /** What a caller may retry, what Sunder has caused itself, and what a client program reports as mere text. */
+    /**
+     * The errors that are not recorded: those that a caller may retry, those that Sunder has caused itself, and those
+     * that a client program reports only as text.
+     */
     private static final List<Class<?>> IGNORED = List.of(
             RetriableException.class,
             WakeupException.class,

@@ -92,7 +92,7 @@ final class Translator {
         return Map.entry(type, List.of(names.split(" ", -1)));
     }
 
-    /** Returns the namesake of a class on the side from which this translates. */
+    /** Returns the class with the same name in the class loader from which this translates. */
     Class<?> sourceClass(Class<?> type) {
         return inverse.required(type.getName());
     }
@@ -109,7 +109,7 @@ final class Translator {
         }
     }
 
-    /** Returns an implementation of an interface that calls an implementation of its namesake. */
+    /** Returns a proxy for an interface that calls {@code source}, an object of the other class loader. */
     <T> T view(Class<T> type, Object source) {
         return type.cast(Proxy.newProxyInstance(to, new Class<?>[] {type}, (proxy, method, given) -> {
             Object[] arguments = new Object[method.getParameterCount()];

@@ -22,7 +22,7 @@ public final class ApplicationWorkload extends Workload {
                 List.of(RATE, PRODUCER, CONSUMER));
     }
 
-    /** The check of the application requires results, whose number it reports. */
+    /** Returns empty, because the check of the application already requires results and reports their number. */
     @Override
     public Optional<WorkloadWitness> witness() {
         return Optional.empty();

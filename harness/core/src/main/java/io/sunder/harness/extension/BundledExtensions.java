@@ -48,7 +48,7 @@ public final class BundledExtensions {
         return position(extension) < ENTRIES.size();
     }
 
-    /** Returns the rank of an extension. All that are not bundled share the last one. */
+    /** Returns the position of an extension in the list, or the size of the list if it is not bundled. */
     static int position(String extension) {
         return (int) ENTRIES.stream()
                 .takeWhile(entry -> !entry.extension.equals(extension))

@@ -95,7 +95,7 @@ public final class ClusterNames {
         ClusterNames names = this;
         for (Map.Entry<String, YamlValue> entry : nodes.map().entrySet()) {
             ClusterNames earlier = names;
-            // Any broker replaces an invalid role, so that the uses of its name cause no follow-up errors.
+            // An invalid role is replaced by 'any', so that the uses of its name cause no follow-up errors.
             Selector role = errors.read(() -> earlier.role(nodes.key(entry.getKey()), entry.getValue()))
                     .orElse(new Selector.ByClusterRole(Selector.ClusterRole.ANY));
             names = names.with(List.of(new NamedSelector(entry.getKey(), role)));
@@ -130,7 +130,7 @@ public final class ClusterNames {
         return partitions.size() == 1 ? partitions.stream().findFirst() : Optional.empty();
     }
 
-    /** Reads the id of a broker, or a name of brokers. */
+    /** Reads the id of a broker, or a name that the scenario's {@code nodes} defines for brokers. */
     public Selector brokerOrName(YamlValue value) {
         if (Node.idOf(value.text()).isPresent()) {
             return new Selector.ById(broker(value));
@@ -141,7 +141,7 @@ public final class ClusterNames {
                 + value.text() + "}'");
     }
 
-    /** Returns the name of the scenario's {@code nodes} that a value is, if it is one. */
+    /** Looks up a value among the names that the scenario's {@code nodes} defines. */
     public Optional<NamedSelector> name(YamlValue value) {
         return Optional.ofNullable(named.get(value.text().trim()));
     }

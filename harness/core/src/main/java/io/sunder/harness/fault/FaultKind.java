@@ -69,7 +69,7 @@ public record FaultKind(
         return key.name();
     }
 
-    /** Returns whether the injection is the whole fault: its heal undoes nothing, and so has no sentence. */
+    /** Returns whether the fault is over once it is injected, so that its heal has nothing to undo. */
     public boolean isInstantaneous() {
         return wording.healed().isEmpty();
     }

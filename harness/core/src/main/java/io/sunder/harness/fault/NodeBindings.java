@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The nodes of each name in one run. A name is bound once, and never to a node that has another name. Thread-safe. */
 public final class NodeBindings {
-    /** The draws from a role with several candidates, until the next attempt to bind its name. */
+    /** How often one attempt to bind a name draws from a role that has several candidates. */
     private static final int MAX_DRAWS = 100;
 
     private final List<NamedSelector> names;
@@ -53,7 +53,7 @@ public final class NodeBindings {
                 .limit(MAX_DRAWS)
                 .filter(isFree)
                 .toList();
-        // If possible, leave a node to the name that has no other choice, such as that of a leader.
+        // Avoid the nodes that unbound names will need because their role allows no other, such as a leader.
         List<Integer> reserved = names.stream()
                 .filter(other -> !nodesByName.containsKey(other.name()))
                 .map(NamedSelector::role)

@@ -75,7 +75,7 @@ public final class Validation {
         }
     }
 
-    /** Refuses settings that the core knows, but whose subject it would not test without their extension. */
+    /** Refuses a scenario with a setting that only an extension can test, if that extension is not installed. */
     public static void requireExtensions(Scenario scenario) {
         Stream<String> names = Stream.of(
                         scenario.workload().entries().keySet().stream(),

@@ -143,8 +143,8 @@ public record Scenario(
         }
 
         /**
-         * Returns whether an overriding property replaces another. It does if that has its name, or if Kafka would
-         * prefer that, as it prefers {@code log.roll.ms} to {@code log.roll.hours}. Both must be for the same nodes.
+         * Returns whether an overriding property replaces another one for the same nodes. It does if the other has the
+         * same name, or a name that Kafka would prefer, as it prefers {@code log.roll.ms} to {@code log.roll.hours}.
          */
         static boolean replaces(String override, String other) {
             String name = ClusterSpec.name(override);
@@ -480,7 +480,7 @@ public record Scenario(
         return withSchedule(schedule.withFaults(faults));
     }
 
-    /** Returns a copy with another schedule. A time limit that was the bound of the steps follows the schedule. */
+    /** Returns a copy with another schedule. If the time limit was derived from the steps, it is derived again. */
     public Scenario withSchedule(Schedule other) {
         Scenario changed = copy(draft -> draft.schedule = other);
         if (!endsWithSteps()) {

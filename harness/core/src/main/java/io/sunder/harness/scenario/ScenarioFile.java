@@ -124,7 +124,7 @@ public final class ScenarioFile {
         var workload = errors.read(
                 () -> workload(file, expect.map(ExpectedVerdict::verdict).orElse("invalid")));
         Optional<YamlValue> faults = Optional.ofNullable(file.byKey().get("faults"));
-        // Random faults are spread over the time limit, so with them it cannot be a mere bound.
+        // Random faults are spread over the time limit, so a run with a nemesis cannot end with its steps.
         boolean endsWithSteps = faults.filter(ScheduleReader::hasSteps).isPresent()
                 && !file.byKey().containsKey("time-limit")
                 && !file.byKey().containsKey("nemesis");

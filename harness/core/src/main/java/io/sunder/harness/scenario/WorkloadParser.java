@@ -85,7 +85,10 @@ public final class WorkloadParser {
         return MappingSyntax.of(List.copyOf(keys.values()));
     }
 
-    /** Compares names, because each simulation in a worker loads the extensions again, while {@link #ALL} remains. */
+    /**
+     * Returns the extension that provides a workload. Workloads are compared by name, because each simulation in a
+     * worker loads the extensions again, while {@link #ALL} keeps the first instances.
+     */
     private static Optional<WorkloadProvider> provider(Workload workload) {
         return Extensions.of(WorkloadProvider.class).stream()
                 .filter(provider -> provider.workload().name().equals(workload.name()))

@@ -56,7 +56,10 @@ public final class HistoryAssert {
         return this;
     }
 
-    /** Returns the item of a test that has topics for its own clients. Sunder's workload alone makes a run valid. */
+    /**
+     * Returns an item that passes if the test's own clients have written. The verdict does not show that, because
+     * Sunder's workload alone can make a run valid.
+     */
     Item clientWrites() {
         boolean wrote = verdict().clients().stream()
                 .anyMatch(own -> !own.checked().isEmpty() || !own.unchecked().isEmpty());

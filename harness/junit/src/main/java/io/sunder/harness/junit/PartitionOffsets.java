@@ -18,7 +18,7 @@ record PartitionOffsets(
         long highWatermark,
         long logEndOffset) {
 
-    /** Returns a copy that ends no later than an earlier one, so that a producer which continues is not waited for. */
+    /** Returns a copy that ends no later than earlier offsets, so that records produced since then are not awaited. */
     PartitionOffsets upTo(PartitionOffsets earlier) {
         long end = Math.min(logEndOffset, earlier.logEndOffset);
         return new PartitionOffsets(

@@ -42,7 +42,10 @@ public enum Standing {
         };
     }
 
-    /** Returns false if the settings allow a finding. The reference has the same settings, so it cannot excuse that. */
+    /**
+     * Returns whether a reference can excuse a finding. It cannot excuse one that the settings allow, because it runs
+     * with the same settings.
+     */
     public static boolean isComparable(ViolationGroup finding) {
         return !finding.signature().isAllowedBySettings();
     }

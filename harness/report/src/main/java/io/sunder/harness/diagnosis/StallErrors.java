@@ -216,12 +216,15 @@ final class StallErrors {
         return usual && (double) during * calmLength <= (double) SURGE * before * (toNanos - fromNanos);
     }
 
-    /** What a fault causes ends soon after it. This returns whether something recurred until late in the stall. */
+    /** Returns whether an error recurred into the second half of the stall. Those of a fault end soon after it. */
     private boolean persists(Tally tally) {
         return tally.count > 1 && tally.lastNanos >= (fromNanos + toNanos) / 2;
     }
 
-    /** Routine errors, and those of faults, are followed by a success. This returns those that kept recurring. */
+    /**
+     * Returns the protocol errors that kept recurring. Routine errors, and those that a fault causes, are followed by a
+     * success.
+     */
     private List<Tally> protocolErrors(TraceFile trace) {
         Map<Requester, Map<String, Tally>> sinceSuccess = new LinkedHashMap<>();
         trace.read(entry -> {

@@ -120,7 +120,10 @@ final class LoggedRestarts {
         return restarts;
     }
 
-    /** A replica that is new to a partition with earlier epochs follows before it can lead. */
+    /**
+     * Returns whether a replica started as the leader of an epoch after the first. A replica that is new to an existing
+     * partition would have been a follower first.
+     */
     private static boolean succeedsLeader(LogEnd end, List<LoggedChange> changes) {
         return changes.stream()
                 .anyMatch(change -> change instanceof RoleChange role

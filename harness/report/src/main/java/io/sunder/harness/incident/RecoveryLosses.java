@@ -59,8 +59,9 @@ final class RecoveryLosses {
     }
 
     /**
-     * A broker that starts logs its former role first, and gives that up without having changed its log or the ISR. The
-     * only member of an ISR may have been elected instead, unless it has logged that epoch before.
+     * Returns whether a role change only repeats the role from before a restart. A broker that starts logs its former
+     * role first, and gives that up without having changed its log or the ISR. The only member of an ISR may have been
+     * elected instead, unless it has logged that epoch before.
      */
     private boolean isReplayed(RoleChange role) {
         List<LoggedChange> own = changes.stream()
@@ -101,7 +102,10 @@ final class RecoveryLosses {
         return findings;
     }
 
-    /** Returns, by broker, the restarts of the replicas that at a time were down, or had had no leader since. */
+    /**
+     * Returns, by broker, the restarts of the replicas that were down at a time, or had restarted since the partition
+     * last had a leader.
+     */
     private Map<Integer, Restart> outage(long time) {
         long lastLed = leaderBefore(time).map(LoggedChange::time).orElse(Long.MIN_VALUE);
         Map<Integer, Restart> outage = new TreeMap<>();

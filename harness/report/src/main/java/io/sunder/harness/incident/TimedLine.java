@@ -30,7 +30,7 @@ record TimedLine(String source, Instant time, String text) {
     /** A JSON object, after what Compose or kubectl put before each line. */
     private static final Pattern JSON = Pattern.compile("[^{]{0,200}(\\{\\s*\".*\\})\\s*");
 
-    /** The group of the prefix of Compose, of kubectl or of the journal is the source. */
+    /** Matches the prefix that Compose, kubectl or the journal adds to a line, and captures the line's source. */
     private static final Pattern SOURCE = Pattern.compile("(\\S{1,200}) +\\| |\\[(pod/[^]]{1,200})] "
             + "|(?:\\p{L}{3} [ \\d]\\d [\\d:.]{8,15}|\\d{4}-\\S{15,30}) (\\S{1,200}) [\\w.@-]{1,200}\\[\\d+]: ");
 

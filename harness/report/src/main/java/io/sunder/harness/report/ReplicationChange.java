@@ -102,7 +102,8 @@ record ReplicationChange(long nanos, Type type, List<Integer> brokers, List<Stri
     }
 
     /**
-     * Returns the changes between two states. An election implies what it does to the ISR, if it replaces all of it.
+     * Returns the changes between two states. If an election replaces the whole ISR, that is not listed as a separate
+     * change.
      */
     private static List<ReplicationChange> between(
             ObservedState before,

@@ -127,7 +127,7 @@ public final class TerminalVerdict {
         };
     }
 
-    /** Two guarantees concern only clients that use transactions or groups. */
+    /** Returns whether a guarantee concerns this run. Atomicity needs transactions, and processing needs commits. */
     private boolean applies(Guarantee guarantee) {
         if (verdict.application().isPresent() || verdict.requirements().has(guarantee)) {
             return true;

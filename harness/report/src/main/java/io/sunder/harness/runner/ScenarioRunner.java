@@ -87,7 +87,7 @@ public final class ScenarioRunner {
         }
         RunDirectory directory =
                 RunDirectory.create(settings.store(), settings.scenario().name(), now);
-        // The user's own clients find the cluster's addresses there.
+        // Users with their own clients need the path, because the directory has the cluster's addresses.
         Consumer<String> output = externalClients.isPresent() ? console::print : console::detail;
         output.accept("run       " + directory.path());
         listener.created(directory);

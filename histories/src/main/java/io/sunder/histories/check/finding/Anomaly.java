@@ -99,7 +99,7 @@ public record Anomaly(
         return of(kind, Ruling.FORBIDDEN, place, () -> text, proof);
     }
 
-    /** Returns what it means for the guarantee of its kind. Normal operation is nobody's consequence. */
+    /** Returns what it means for the guarantee of its kind. Only a breach can become a consequence. */
     public Role role() {
         return mark.consequence && ruling.role() == Role.BREACH ? Role.CONSEQUENCE : ruling.role();
     }

@@ -37,7 +37,7 @@ public final class OfferedLoad {
     /** The same for a closed loop, which also slows down with the machine. */
     private static final double REQUIRED_SHARE_OF_CLOSED_LOOP = 0.25;
 
-    /** A rate is a number of sends per second, so a shorter time does not show it. */
+    /** The shortest time over which a rate is checked, since a rate is a number of sends per second. */
     private static final double MIN_SECONDS = 1;
 
     private OfferedLoad() {}

@@ -57,7 +57,7 @@ public final class ReadDelay {
 
     /** A consumer or a group, and its last poll. */
     public static final class Waiter {
-        /** Most waits are discarded without their name. */
+        /** The name is built on demand, because most waits are discarded before anything needs it. */
         private final Supplier<String> name;
 
         private final Optional<ObservedGroup> group;

@@ -36,7 +36,7 @@ import java.util.Set;
 public final class ReplicaAgreement {
     private final PartitionCheck partition;
     private final boolean compacts;
-    /** The strictest answer to a difference between replicas. */
+    /** The strictest ruling on any difference between replicas so far. */
     private Answer strictest = Answer.PERMITTED;
 
     private final Report report;

@@ -31,7 +31,10 @@ public final class PartitionTimeline {
     /** The events at which the result of {@link #usedIsrs} can change, in order. */
     private final long[] isrEvents;
 
-    /** The results of {@link #usedIsrs}, by the places of its arguments among these events. Most records share one. */
+    /**
+     * Caches {@link #usedIsrs}. A key has the positions of the arguments among the events above, so that most records
+     * share an entry.
+     */
     private final Map<List<Integer>, Optional<List<List<Integer>>>> usedIsrs = new ConcurrentHashMap<>();
 
     /** No replica left the ISR of the last phase before this event. */

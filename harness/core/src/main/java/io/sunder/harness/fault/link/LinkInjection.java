@@ -94,7 +94,9 @@ final class LinkInjection implements Injection {
         return all;
     }
 
-    /** Returns what a fault with an effect may do. Kafka works only around links on which nothing passes. */
+    /**
+     * Returns what a link fault may do. It is an outage only if it blocks the links, since Kafka fails over only then.
+     */
     static PossibleEffects possibleEffects(LinkEffect effect) {
         return EFFECTS.withIf(effect.blocks(), PossibleEffects.Trait.OUTAGE);
     }

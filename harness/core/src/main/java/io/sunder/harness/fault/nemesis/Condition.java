@@ -48,7 +48,7 @@ public sealed interface Condition
     /** Starts watching the condition. Changes are relative to the state that is first observed. */
     Watch watch(RunState run);
 
-    /** Like {@link #watch}, for a wait: what the condition counts, it counts from now. */
+    /** Like {@link #watch}, for a wait. A count, such as that of acknowledged sends, starts now. */
     default Watch watchFromNow(RunState run) {
         return watch(run);
     }

@@ -101,7 +101,7 @@ public record EventCondition(EventFilter filter, int nth, Optional<After> after,
         return EventWatch.start(this, run);
     }
 
-    /** A message is no change, and an early watch would hold it back at its link. */
+    /** Is false for messages: a watch that started early would hold a matching message back at its link. */
     @Override
     public boolean isChange() {
         return after.isEmpty() && maxWait.isEmpty() && !filter.kind().isMessage();

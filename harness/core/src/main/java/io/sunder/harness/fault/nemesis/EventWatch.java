@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * a message that is still at its link, the link keeps it until this watch is closed.
  */
 final class EventWatch implements Condition.Watch, EventFeed.Subscriber {
-    /** Has ids in place of its names before the subscription begins. */
+    /** The condition. Its node names are replaced by ids before the subscription begins. */
     private volatile EventCondition condition;
 
     private final Condition.RunState run;

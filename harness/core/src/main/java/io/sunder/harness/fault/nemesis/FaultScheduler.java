@@ -41,7 +41,7 @@ public final class FaultScheduler implements AutoCloseable {
     public interface EventLog {
         void record(FaultEvent event);
 
-        /** Records an event of the steps. The log of faults alone ignores it. */
+        /** Records an event of the steps, such as the end of a wait. By default it is ignored. */
         default void note(NemesisEvent event) {}
 
         /** Returns the index that the next event of the history will get, or empty if events are recorded later. */
@@ -241,7 +241,7 @@ public final class FaultScheduler implements AutoCloseable {
         return stopped;
     }
 
-    /** Returns whether the schedule has steps, and has taken all that it will. */
+    /** Returns whether the schedule has steps and they are over, whether or not all of them were taken. */
     public boolean hasFinishedSteps() {
         return steps.flatMap(StepSequence::end).isPresent();
     }
@@ -277,7 +277,10 @@ public final class FaultScheduler implements AutoCloseable {
         return scheduled.stream().allMatch(fault -> fault.end().isPresent() || awaitsAllHealed(fault.spec()));
     }
 
-    /** A wait cannot await the faults after it that have not begun, because they may depend on later steps. */
+    /**
+     * Returns whether the faults that a wait can await are healed. That excludes the faults that are listed after the
+     * wait and have not begun, because they may depend on later steps.
+     */
     private boolean areAllEarlierHealed() {
         return scheduled.stream()
                 .filter(fault -> !fault.isWaiting()

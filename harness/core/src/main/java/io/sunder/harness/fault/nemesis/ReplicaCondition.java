@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param node an id, or a name. If the name has several brokers, each must be in the state.
  */
 public record ReplicaCondition(State state, Selector node, String partition) implements Condition {
-    /** The part of a replica. Each requires that the partition has a leader, because only then is its ISR known. */
+    /** The state of a replica. Each requires that the partition has a leader, because only then is its ISR known. */
     public enum State {
         OUT_OF_ISR("leave the ISR of"),
         IN_ISR("be in the ISR of"),

@@ -119,7 +119,7 @@ public final class ScheduleReader {
                                 && FaultEntrySyntax.TRIGGERS.stream().noneMatch(entry.map()::containsKey));
     }
 
-    /** Returns whether a key of an entry has a meaning other than the kind of its fault. */
+    /** Returns whether a name is already a key of schedule entries, and so cannot be the name of a fault. */
     static boolean isReserved(String name) {
         return Stream.of(SCHEDULED.common().keys(), CommandFault.KEYS, StepSyntax.WAIT.keys())
                 .flatMap(List::stream)

@@ -118,7 +118,10 @@ final class StepSequence {
         }
     }
 
-    /** Of the entries that a stop has left, a fault that was not injected is recorded by itself. */
+    /**
+     * Returns whether an entry that was left when the steps stopped must be recorded as unfinished. A fault that was
+     * never injected need not be, because that is recorded separately.
+     */
     private boolean isUnfinished(ScheduleEntry entry) {
         return !(entry instanceof FaultSpec spec)
                 || (spec.isStep() && !spec.optional() && !fault(spec.id()).isWaiting());
@@ -171,7 +174,10 @@ final class StepSequence {
         return !stopped;
     }
 
-    /** The failure of a required fault is in the history already. The later steps would test something else. */
+    /**
+     * Returns false after a required fault has failed, because the later steps would then test something else. The
+     * failure is already in the history.
+     */
     private static boolean mayContinueAfter(ScheduledFault fault) {
         return fault.spec().optional()
                 || fault.snapshot().flatMap(InjectedFault::problem).isEmpty();

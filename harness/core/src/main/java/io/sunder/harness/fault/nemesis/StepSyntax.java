@@ -50,7 +50,7 @@ final class StepSyntax {
         return entry.isMap() && entry.map().containsKey("wait");
     }
 
-    /** A command also has the key {@code heal}. */
+    /** Returns whether an entry is a heal step, as opposed to a {@code command} fault with the key {@code heal}. */
     static boolean isHeal(YamlValue entry) {
         return entry.isMap()
                 && entry.map().containsKey("heal")

@@ -172,7 +172,10 @@ public final class Observer implements AutoCloseable {
         outdatedUntilEvent = nextIndex.getAsLong();
     }
 
-    /** Leaves exactly these brokers out of the view. If many are cut off, their stale metadata outvotes the others'. */
+    /**
+     * Sets the brokers whose metadata is ignored. Otherwise, if many brokers are cut off, their stale metadata would
+     * outvote that of the others.
+     */
     public void disregard(Set<Integer> cutOff) {
         disregarded = Set.copyOf(cutOff);
     }

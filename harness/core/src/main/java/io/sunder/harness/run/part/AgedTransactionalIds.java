@@ -203,7 +203,10 @@ public final class AgedTransactionalIds {
         }
     }
 
-    /** A build may acknowledge records too early. The run should find that, instead of losing these in the election. */
+    /**
+     * Waits until the high watermark has passed the records. A faulty build may acknowledge them earlier, and the
+     * election could then lose them during the setup, before the run can find the bug.
+     */
     private void awaitCommit(List<RecordMetadata> appended) throws InterruptedException {
         for (RecordMetadata record : appended) {
             TopicPartition partition = new TopicPartition(TOPIC, record.partition());

@@ -239,7 +239,10 @@ public final class RequestComparison {
         });
     }
 
-    /** Other clients have their own names. A program reports those that it ignores. */
+    /**
+     * Compares the client settings with those in effect. Names are checked only for the built-in client, because other
+     * clients have their own, and a client program reports those that it ignores.
+     */
     private void compareClients(WorkloadSettings workload) {
         boolean builtIn = ClientChoice.isBuiltIn(scenario);
         new TreeMap<>(workload.get(Workload.PRODUCER)).forEach((name, value) -> {

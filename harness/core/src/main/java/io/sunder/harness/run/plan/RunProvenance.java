@@ -87,7 +87,10 @@ public final class RunProvenance {
                         .toList());
     }
 
-    /** The scenario of a mutant selects the client that it needs. */
+    /**
+     * Returns a note if the workload did not use the clients of the Kafka build under test. A build with mutants gets
+     * none, because the scenario of a mutant selects the client that it needs.
+     */
     private static Optional<String> untestedClients(RunSettings settings) {
         Target target = settings.cluster().target();
         boolean builtIn = settings.scenario().workload().get(Workload.CLIENT).equals(Workload.CLIENT.defaultValue());

@@ -176,7 +176,10 @@ public record RunSettings(
         return comments + ScenarioWriter.text(scenario);
     }
 
-    /** Returns the original YAML, unless it is the {@link #scenarioFile}, has secrets, or has other faults. */
+    /**
+     * Returns the YAML as its author wrote it. Returns empty if it equals the {@link #scenarioFile}, has secrets, or
+     * has other faults than the run.
+     */
     public Optional<String> writtenFile() {
         try {
             Scenario written = ScenarioFile.parse("scenario.yaml", maskedText());

@@ -79,7 +79,7 @@ public final class ScheduleFile {
         }
         var more = YamlMapping.of("not-injected", YamlMapping.unless(List.of(), notInjected), "run", runEntries);
         if (hasSteps) {
-            // The concrete faults lack the last waits, so their workload ends when it did in the run.
+            // The recorded faults do not include the final waits, so the time limit must end their workload.
             scenario = scenario.withLimits(scenario.limits().endingAtTimeLimit());
             Scenario steps =
                     planned.endsWithSteps() || length.compareTo(planned.limits().time()) < 0

@@ -69,7 +69,10 @@ public record Connectivity(
         return !blocked.all().contains(link(one, other)) && !blocked.all().contains(link(other, one));
     }
 
-    /** A heartbeat counts even if its response is lost. A controller can still lead as long as voters fetch from it. */
+    /**
+     * Returns whether a node is cut off from a voter. A heartbeat counts even if its response is lost, and a controller
+     * can still lead as long as voters fetch from it.
+     */
     private boolean isCutOff(int node, int voter) {
         return blocked.withoutRequests().contains(link(node, voter))
                 && (Node.Role.of(node) == Node.Role.BROKER || blocked.all().contains(link(voter, node)));

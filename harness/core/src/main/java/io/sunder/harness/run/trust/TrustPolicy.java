@@ -48,7 +48,7 @@ public record TrustPolicy(Seal seal, boolean trusted, Consumer<String> notices) 
                             + "\nNothing was run. If you trust all of these, repeat the command with --trust."
                             + " Sunder remembers that until the file changes");
         }
-        // The refusal shows commands in full, but this notice is in the log of every nightly job.
+        // Secrets are masked here, unlike in the refusal, because this notice is in the log of every nightly job.
         notices.accept("trusting  " + Printable.line(source) + ", which uses:\n" + SecretSettings.maskedText(list));
         seal.rememberConsent(Path.of(source), withPrograms(text, privileges));
     }

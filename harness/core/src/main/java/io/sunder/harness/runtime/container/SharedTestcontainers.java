@@ -34,7 +34,7 @@ final class SharedTestcontainers {
     private SharedTestcontainers() {}
 
     /**
-     * Makes a call that would start Ryuk, the container that removes what a JVM leaves behind. Ryuk is marked as
+     * Makes a call without starting Ryuk, the container that removes what a JVM leaves behind. Ryuk is marked as
      * started only during such calls, so the next container of the user starts it as usual.
      */
     static <T> T withoutRyuk(Supplier<T> call) {
