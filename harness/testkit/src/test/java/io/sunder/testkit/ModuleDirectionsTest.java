@@ -49,7 +49,7 @@ class ModuleDirectionsTest {
             """;
 
     /** What someone must read who came for the mission. A new feature belongs in an extension. */
-    private static final int MAX_LINES_OF_CORE = 51_100;
+    private static final int MAX_LINES_OF_CORE = 49_900;
 
     @Test
     void thePackagesOfTheCoreDependOnlyOnLowerLayers() {
