@@ -43,7 +43,10 @@ record CampaignJob(CampaignSources sources, Set<RunKey> planned, ResultFile jour
                 .findFirst();
     }
 
-    /** Another run with that seed may pass, or find something else, on real nodes or after any change of the build. */
+    /**
+     * Returns a key that no planned or saved run has. The added result must not replace another run with its seed: on
+     * real nodes, or after any change of the build, that run may pass or find something else.
+     */
     @Override
     public RunKey keyOfAdded(RunSummary result) {
         RunKey key = result.key();

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The extension that has hunts, as far as campaigns and merges need it. */
+/** The services of the hunt extension that campaigns and merges use. */
 public interface HuntProvider extends Extension {
     /**
      * Returns the reference for a target, as {@code --target} accepts it.

@@ -122,8 +122,8 @@ public final class Merge {
     }
 
     /**
-     * Returns the shards that are missing or have runs left. A hunt's shard must have a result, have ended, and have
-     * all lines that its journal had then.
+     * Returns the shards that are missing or have runs left. A shard of a hunt is finished only if it has a result, has
+     * recorded its end, and its journal still has all the lines that it had at that end.
      */
     public List<WorkShard> unfinished() {
         int count = first.shard().count();
@@ -198,7 +198,8 @@ public final class Merge {
                 all.add(new RunStore(shard.path).copy(result.against(baseline), runs));
             }
         }
-        // Earlier calls and comparisons may leave one key in two shards. The last result counts, so findings go last.
+        // Two shards may have a result with the same key, from an earlier invocation or from a comparison. The journal
+        // uses the last one, so pending and failed results are sorted last.
         all.sort(Comparator.comparingLong((RunSummary result) -> result.key().seed())
                 .thenComparing(result -> result.result() == Result.FAILED)
                 .thenComparing(RunSummary::isPending));

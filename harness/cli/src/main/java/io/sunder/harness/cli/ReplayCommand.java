@@ -208,8 +208,9 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /**
-     * Decides the replays. A replay asks whether a finding shows again, so the scenario's expectation does not count.
-     * One that has diverged says nothing about the original run, whatever its own verdict.
+     * Returns the overall result of the replays. A replay tests whether a finding occurs again, so the verdict that the
+     * scenario expects is ignored. A replay that has diverged from the original run says nothing about that run,
+     * whatever its own verdict.
      *
      * @param ofSchedule whether the replays have the recorded faults, in place of the scenario's steps and triggers
      */

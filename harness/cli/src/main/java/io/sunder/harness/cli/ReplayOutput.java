@@ -61,8 +61,8 @@ final class ReplayOutput {
     }
 
     /**
-     * Starts the summary. A replay is judged by its verdict alone, so the first word is that verdict, unless a loss was
-     * allowed.
+     * Starts the summary. Its first word is {@code VALID} or {@code INVALID} instead of {@code PASSED} or {@code
+     * FAILED}, because a replay has no expected verdict. Other labels, such as that for an allowed loss, are kept.
      */
     private static TerminalSummary summary(Decision decision, String rate) {
         String label = switch (decision.result()) {

@@ -137,7 +137,10 @@ final class ShrinkCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** Prints the result, and returns the exit code. A run on real nodes needs a result that fails on them. */
+    /**
+     * Prints the result, and returns the exit code. If the original run used real nodes, the shrinking is unfinished
+     * until its result has been confirmed on real nodes.
+     */
     private static int conclude(ShrinkReport report, boolean isReal, ShrinkDirectory directory, Console console) {
         console.print("");
         console.print(report.summary());

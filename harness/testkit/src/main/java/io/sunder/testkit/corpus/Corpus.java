@@ -56,7 +56,10 @@ public final class Corpus {
                         .contains(withoutBuild(planned.settings().text()));
     }
 
-    /** The directory of the mutated Kafka changes with each new mutant, which the runs of the others do not notice. */
+    /**
+     * Removes the target's path from a scenario. The directory of the mutated Kafka changes whenever a mutant is added,
+     * but the saved runs of the other mutants remain valid.
+     */
     private static String withoutBuild(String scenario) {
         return scenario.replaceAll("(?m)^target: kafka-home:.*$", "");
     }

@@ -101,7 +101,9 @@ class ReferencePagesTest {
 
         assertSection("extensions/hunt/reference.md", "features", table("Feature | Needs | Provides", features));
         assertSection(
-                "extensions/hunt/reference.md", "templates", table("Needs | Templates | Only in simulation", templates));
+                "extensions/hunt/reference.md",
+                "templates",
+                table("Needs | Templates | Only in simulation", templates));
     }
 
     @Test
@@ -119,7 +121,9 @@ class ReferencePagesTest {
                         entry.getKey().reason()));
 
         assertSection(
-                "extensions/hunt/reference.md", "exclusions", table("Features and templates | Not with | Reason", rows));
+                "extensions/hunt/reference.md",
+                "exclusions",
+                table("Features and templates | Not with | Reason", rows));
     }
 
     @Test
@@ -182,7 +186,10 @@ class ReferencePagesTest {
                                         .orElse(""),
                         key.description()));
 
-        assertSection("extensions/applications/reference.md", "application-settings", table("Key | Default | Description", rows));
+        assertSection(
+                "extensions/applications/reference.md",
+                "application-settings",
+                table("Key | Default | Description", rows));
     }
 
     private static String setting(Setting<?> setting) {

@@ -90,7 +90,7 @@ public record FindingCause(String name) {
                 .signature();
     }
 
-    /** That the settings allow a violation does not say what has caused it. */
+    /** Returns whether a signature has a cause of its own. That the settings allow the violation is not a cause. */
     private static boolean explainsItself(Signature signature) {
         Set<Fact> facts = new HashSet<>(signature.facts());
         facts.remove(Fact.ALLOWED_BY_SETTINGS);

@@ -1,8 +1,8 @@
 package io.sunder.harness.campaign.runs;
 
 /**
- * Says how to build the scenario of a run again. A saved scenario could contain commands, so a later job gets only
- * these numbers.
+ * Identifies the scenario of a run, so that a later job can build it again. That job gets only this name and these
+ * numbers, because a saved scenario could contain commands.
  *
  * @param work the name of the scenario and what else distinguishes it, apart from the code of the build under test
  * @param workSeed the seed from which a hunt has drawn the episode; 0 for a campaign

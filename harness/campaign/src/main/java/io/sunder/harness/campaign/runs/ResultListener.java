@@ -2,7 +2,7 @@ package io.sunder.harness.campaign.runs;
 
 import java.util.List;
 
-/** Receives the progress of a list of runs. Calls never overlap, except with those about triage. */
+/** Receives the progress of a list of runs. Only the calls about triage may be concurrent with other calls. */
 @FunctionalInterface
 public interface ResultListener {
     /**

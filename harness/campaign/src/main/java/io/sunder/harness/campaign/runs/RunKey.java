@@ -13,7 +13,7 @@ public record RunKey(String scenario, long seed) {
     /** The scenario name of the results that a hunt's comparison with a reference has added. */
     public static final String HUNT_RERUN = "hunt-rerun";
 
-    /** Ends the scenario name of a result that a campaign's comparison has added, if its own key was taken. */
+    /** The suffix for the scenario name of a result that a campaign's comparison adds, if its key is already in use. */
     private static final String EARLIER = "-earlier";
 
     /** Returns another key for a result that a campaign's comparison has added. */

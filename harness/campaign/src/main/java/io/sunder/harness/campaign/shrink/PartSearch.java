@@ -28,7 +28,7 @@ final class PartSearch {
             .map(Duration::ofSeconds)
             .toList();
 
-    /** A duration is shortened only to this multiple of one with which the anomaly was shown. */
+    /** A shortened duration is this many times as long as one with which the anomaly was reproduced. */
     private static final int MARGIN_FACTOR = 2;
 
     /** Whether the anomaly needs a part. */
@@ -98,7 +98,8 @@ final class PartSearch {
         }
         Optional<String> obstacle = switch (part.kind()) {
             case FAULT, SETUP -> Optional.empty();
-            // A few runs could pass by luck, where a fault that names broker 2 means a follower.
+            // The placement always stays. A fault that names broker 2 may mean a follower, and with random leaders a
+            // few runs could still reproduce the anomaly by luck.
             case PLACEMENT -> Optional.of("without it, leaders are placed at random");
             case KAFKA_SETTING -> shrinker.whySettingsStay();
         };
@@ -109,7 +110,7 @@ final class PartSearch {
         } else if (LoadReductions.isLarger(candidate, smallest)) {
             notTried(part, "its default makes the run larger");
         } else if (shrinker.tryCandidate(part.kind() == PartKind.FAULT ? "faults" : "settings", candidate)) {
-            // The answer if the result has the part nevertheless, because a confirmation has failed.
+            // The part has been removed. This answer is reported only if a failed confirmation brings it back.
             notTried(part, "a smaller scenario without it was not confirmed");
         } else if (shrinker.rateOfRejected(candidate).map(Proportion::runs).orElse(0) == 0) {
             notTried(part, "no run without it reached a verdict");
@@ -122,7 +123,10 @@ final class PartSearch {
         lastAnswers.put(part, new Answer(part.label(), Need.NOT_TRIED, reason));
     }
 
-    /** Finds short durations that show the anomaly together, and tries the round ones that have a margin to them. */
+    /**
+     * Shortens the durations. It finds short values with which the anomaly still occurs, and then tries the scenario
+     * with round values that are {@link #MARGIN_FACTOR} times as long.
+     */
     private void shorten(Shrinker shrinker) throws InterruptedException {
         Set<Part> removed = edits(shrinker.smallest()).removed;
         Map<Part, Duration> round = new HashMap<>();

@@ -151,7 +151,8 @@ final class ShrinkJob implements ShrinkListener {
         directory.writeScenario(text(
                 smallest,
                 task.anomaly().json() + ": " + evidence + "\n" + String.join("\n", result.describeSettings())));
-        // If the original is the smallest scenario, its runs were deleted. The saved run shows the same anomaly.
+        // If nothing could be removed, the runs of the result have been deleted. The run from which shrinking started
+        // shows the same anomaly, so it is used instead.
         Path run = result.run().filter(Files::isDirectory).orElse(task.run().directory());
         SavedRun best =
                 realRuns.filter(real -> real.rate.hits() > 0).map(RealRuns::run).orElse(task.run());

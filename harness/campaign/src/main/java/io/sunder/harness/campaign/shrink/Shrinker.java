@@ -197,8 +197,9 @@ public final class Shrinker {
     }
 
     /**
-     * Returns why Kafka's settings must stay, if they must. Other settings permit other behaviour, so the finding must
-     * be a violation, and its check must follow the settings.
+     * Returns why Kafka's settings must not be removed, or empty if they may be. Other settings permit other behaviour.
+     * Removing one is therefore safe only if the finding is a violation, and the scenario states no contract or limit
+     * that may rely on the setting.
      */
     Optional<String> whySettingsStay() {
         if (!smallest().requirements().assumed().isEmpty()) {

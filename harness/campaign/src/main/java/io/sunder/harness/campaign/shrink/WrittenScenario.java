@@ -176,7 +176,10 @@ public final class WrittenScenario {
                 .collect(Collectors.toSet());
     }
 
-    /** Keys contain dots, so only the path of a list's item can be told from the start of another path. */
+    /**
+     * Returns whether a value has a path, or lies inside the list item with that path. Other prefixes do not count:
+     * keys may contain dots, so {@code a.b} need not lie inside {@code a}.
+     */
     static boolean isAtOrInside(YamlValue value, String path) {
         return value.path().equals(path) || (path.endsWith("]") && value.path().startsWith(path));
     }

@@ -91,7 +91,10 @@ final class YamlText {
         return splice(next, next, " ".repeat(first - lineStart(first)) + entry + "\n");
     }
 
-    /** Sets the values that differ between two other files, except for lists of mappings. Removes nothing. */
+    /**
+     * Returns this file with each value that has changed from {@code before} to {@code after}. Lists of mappings are
+     * left as they are, and nothing is removed.
+     */
     YamlText withChanges(YamlText before, YamlText after) {
         return withChanges(after.root, before, after);
     }

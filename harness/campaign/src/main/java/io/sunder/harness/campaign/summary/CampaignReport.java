@@ -104,7 +104,10 @@ public record CampaignReport(
         return Decision.of(items);
     }
 
-    /** The results that a comparison has added to a hunt do not make up for episodes without a verdict. */
+    /**
+     * Returns whether a result is an episode of a hunt. The reruns that a comparison has added are not, so they cannot
+     * make up for episodes without a verdict.
+     */
     private boolean isEpisode(RunSummary result) {
         return episodes && !result.key().scenario().equals(RunKey.HUNT_RERUN);
     }

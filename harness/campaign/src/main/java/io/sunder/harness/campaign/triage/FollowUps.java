@@ -49,7 +49,9 @@ final class FollowUps {
     /** A step, or a run on real nodes, starts only if this much time is left for it. */
     private static final Duration MIN_TIME = Duration.ofSeconds(20);
 
-    /** Less time is enough to shrink a fast run: that of this many runs like it. */
+    /**
+     * Shrinking may also start with less than {@link #MIN_TIME} left, if there is time to repeat the run this often.
+     */
     private static final int MIN_SHRINK_RUNS = 4;
 
     private final ResultFile journal;

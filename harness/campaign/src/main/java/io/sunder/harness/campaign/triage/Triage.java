@@ -29,10 +29,13 @@ import java.util.function.BiPredicate;
  * {@code docs/extensions/hunt/reference.md}.
  */
 public final class Triage {
-    /** The part of all jobs' time that triage may take. With a last run that overruns, it stays below a third. */
+    /**
+     * The fraction of the total time of all jobs that triage may use. Even if its last run exceeds that, triage stays
+     * below a third.
+     */
     static final double SHARE = 0.3;
 
-    /** After a campaign's own runs, shrinking and confirming get half of their time, but at least this much. */
+    /** The minimum time for triage after a campaign's own runs. It gets half the time of those runs if that is more. */
     private static final Duration MIN_FINAL_TIME = Duration.ofMinutes(4);
 
     private final TriagedJob job;
@@ -43,8 +46,8 @@ public final class Triage {
     private final FollowUps followUps;
 
     /**
-     * The thread of the one job that takes turns. A job keeps its simulation worker, so only one worker has to load and
-     * compile the reference.
+     * The thread of the only job that performs triage between its own runs. A job keeps its simulation worker, so only
+     * one worker has to load and compile the reference.
      */
     private final AtomicReference<Thread> owner = new AtomicReference<>();
 
@@ -141,7 +144,7 @@ public final class Triage {
         if (budget.isExhausted() || runner.isStopped() || job.isOver() || !isWithin.test(spent, SHARE)) {
             return false;
         }
-        // While a pressing run waits for more savings, no lesser step may spend them.
+        // If a pressing run is waiting for enough unused time, no less urgent step may use that time.
         boolean pressing = runs.stream().anyMatch(run -> run.urgency().isPressing());
         if (!pressing && followUps.takeNext(followUpTime)) {
             return true;
@@ -160,8 +163,9 @@ public final class Triage {
     }
 
     /**
-     * Returns the part of its share so far that triage has not used. Saving it for a cheaper finding is pointless once
-     * the budget after the next turn is too short to spend it, so it is then unlimited.
+     * Returns the time that triage was allowed to use so far, but has not used. An expensive comparison waits until
+     * this is large enough, which leaves time for cheaper ones. Near the end of the budget, time that is held back
+     * could no longer be used after the next turn, so the result is then unlimited.
      *
      * @param pause the expected time until the next turn
      */

@@ -13,7 +13,7 @@ public enum Urgency {
     /** It is a recognized bug, whose rate is still being compared. A hunt meets a dozen of them. */
     PRESUMED(0.05);
 
-    /** Such a run starts only while those like it have taken less than this part of the job's time so far. */
+    /** A run with this urgency starts only while all such runs have used less than this fraction of the time so far. */
     final double share;
 
     Urgency(double share) {

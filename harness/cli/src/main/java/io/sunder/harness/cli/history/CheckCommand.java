@@ -186,7 +186,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints what a run has printed before its verdict, if Sunder has recorded the history. */
+    /** Prints the heading and the timeline as {@code sunder run} does, if Sunder has recorded the history. */
     private void printTimeline(HistoryIndex history, Verdict verdict) {
         verdict.provenance().ifPresent(tested -> {
             Console console = StandardOutput.console().withVerbosity(verbosity.level());

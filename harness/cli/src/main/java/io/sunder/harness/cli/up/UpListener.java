@@ -209,7 +209,7 @@ public final class UpListener implements RunListener, AutoCloseable {
             return;
         }
         exitCode = OptionalInt.of(commandProcess.exitValue());
-        // The history must not be valid either, since the command may have left its work undone.
+        // A failed command also keeps the history from being valid, since it may have left its work undone.
         ofCommand(commandProcess.exitValue()).ifPresent(failed -> problems.add(failed.reason()));
     }
 

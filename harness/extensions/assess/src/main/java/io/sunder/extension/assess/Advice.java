@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 record Advice(Harm harm, FailureRun before, List<Remedy> remedies, FailureRun after) {
 
     /**
-     * Returns what is worth curing: the worst harm of each run that was not survived, and each lesser harm where it is
-     * greatest. Only an fsync for each write saves records from a power loss, and no run can measure its cost.
+     * Returns the harms for which remedies should be tried: the worst harm of each run with a severe one, and each
+     * lesser harm in the run where it is greatest. Power losses are omitted, because their only remedy is an fsync for
+     * each write, whose cost no run can measure.
      */
     static List<Advice> untried(List<FailureRun> rows) {
         List<FailureRun> curable = rows.stream()

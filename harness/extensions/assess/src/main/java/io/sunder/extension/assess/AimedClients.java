@@ -17,8 +17,8 @@ final class AimedClients {
     private AimedClients() {}
 
     /**
-     * Returns a copy of a scenario with the trial's topic. It gets a copy of that topic for each topic of the failure,
-     * of which the last keeps its name, and the workload of the failure with the user's settings of the clients.
+     * Returns a copy of a scenario with the topics and the workload of the trial's failure. Each of these topics is
+     * modelled on the user's topic, and the last one also has its name. The workload gets the user's client settings.
      */
     static Scenario add(Trial trial, Scenario scenario) {
         Scenario written = trial.failure().written();

@@ -218,7 +218,8 @@ final class FailureScenario {
                 .afterLastHeal()
                 .map(base.limits()::endingAfterLastHeal)
                 .orElse(base.limits());
-        // A fault may wait for the effect of another, and then last as long again.
+        // The extension counts twice: a fault may wait that much longer for the effect of another, and then last that
+        // much longer itself.
         Duration time = written.limits().time().plus(extension().multipliedBy(2));
         List<FaultSpec> faults = written.faults().stream()
                 .filter(spec -> subject.replicationFactor() > 1

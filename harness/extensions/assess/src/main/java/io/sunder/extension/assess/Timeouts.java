@@ -16,7 +16,10 @@ record Timeouts(Duration failover, Duration replicaLag, Duration request) {
 
     static final Timeouts DEFAULT = new Timeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-    /** A leader looks for lagging followers twice in each timeout, and a quorum's leader resigns as late. */
+    /**
+     * Kafka may notice a timeout only after this multiple of it. A leader looks for lagging followers twice per
+     * timeout, and the leader of the quorum resigns after 1.5 fetch timeouts.
+     */
     private static final double LATE_CHECK = 1.5;
 
     static Timeouts of(Settings settings) {

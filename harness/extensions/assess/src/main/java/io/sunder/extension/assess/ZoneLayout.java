@@ -28,8 +28,9 @@ record ZoneLayout(Configuration configuration) {
     }
 
     /**
-     * Returns one zone for each number of brokers and controllers that a zone has. Of two zones with brokers, both
-     * count, since Kafka decides which gets most of the replicas of the offsets.
+     * Returns the zones whose failure is worth testing. Of zones with equal numbers of brokers and controllers, only
+     * the first is returned. If fewer than three zones have brokers, all zones are returned, since Kafka decides which
+     * one gets most replicas of the offsets topic.
      */
     List<String> differing() {
         Set<List<Integer>> seen = new HashSet<>();

@@ -28,9 +28,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Draws the episodes that a hunt's journal lacks, in the order of their numbers. An episode is a function of its
- * {@link Origin}, which the journal records. Its seed there is the hunt's own, unless that draw was rejected for one of
- * the {@link RepeatedFindings}. Thread-safe.
+ * Generates the episodes that are missing from a hunt's journal, in the order of their numbers. An episode is
+ * determined by its {@link Origin}, which the journal records. The origin has the hunt's own seed, unless the first
+ * episode drawn with it was rejected because of the {@link RepeatedFindings}. Thread-safe.
  */
 final class EpisodeSource implements TriagedJob {
     private static final int MAX_CONSECUTIVE_UNSUPPORTED = 50;

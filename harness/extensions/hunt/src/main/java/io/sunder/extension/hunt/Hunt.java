@@ -59,7 +59,7 @@ public final class Hunt implements AutoCloseable {
     private final Optional<Coverage> coverage;
     private final EpisodeSource source;
 
-    /** The episodes that earlier calls have run, and whether each has a verdict. */
+    /** The episodes that earlier invocations have run in this directory, and whether each has a verdict. */
     private final Map<RunKey, Boolean> earlier;
 
     private Hunt(
@@ -211,7 +211,10 @@ public final class Hunt implements AutoCloseable {
         return directory.summarize(report.withShortfalls(shortfalls()).withBaseline(settings.baseline()));
     }
 
-    /** Earlier calls cannot make this one pass: the program under test may have changed since. */
+    /**
+     * Returns the reasons why this invocation has tested too little to pass. The episodes of earlier invocations do not
+     * count, because the program under test may have changed since.
+     */
     private List<String> shortfalls() {
         if (runs.isStopped()) {
             return List.of("the hunt was stopped before its budget was used up");

@@ -165,7 +165,7 @@ public final class HuntCommand implements Callable<Integer>, Subcommand {
         }
     }
 
-    /** Without a scenario, only the target and the properties of the result count. */
+    /** Returns the user's scenario, or else a blank one, of which only the target and the properties are used. */
     private Scenario read() {
         if (scenario.isEmpty()) {
             return ScenarioFile.parse(Hunt.NAME, HuntSettings.BLANK_SCENARIO, target.overrides());

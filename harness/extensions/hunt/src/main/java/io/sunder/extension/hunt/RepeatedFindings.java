@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 record RepeatedFindings(Map<String, Integer> hits) {
     private static final int MIN_HITS = 3;
 
-    /** A feature gives a finding if at least this part of its episodes have it. */
+    /** A feature is associated with a finding if at least this fraction of its episodes have that finding. */
     private static final double MIN_RATE = 0.25;
 
     /** The level of Fisher's test that the finding is rarer without the feature. */

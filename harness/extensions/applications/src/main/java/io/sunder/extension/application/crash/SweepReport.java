@@ -111,7 +111,7 @@ record SweepReport(
         List<Item> items = new ArrayList<>(undecided());
         items.add(new Item.Check(
                 found + " at " + results.size() + " of " + sequence.all().size() + " points", results.size(), unsafe));
-        // A safe crash may still have lost what the settings allow.
+        // Adds the valid runs too, because they may have lost records in a way that the settings allow.
         results.forEach((point, result) -> {
             if (result.status() == Status.VALID) {
                 items.add(new RunItem(

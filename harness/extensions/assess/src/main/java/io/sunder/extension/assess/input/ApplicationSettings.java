@@ -204,7 +204,7 @@ final class ApplicationSettings {
                 .anyMatch(name -> one.names().contains(name) && !other.names().contains(name));
     }
 
-    /** Mentions the risks, and leaves out the values that the Java client cannot be given. */
+    /** Returns the settings that can be passed to the Java client, and records each {@link Risk} as a mention. */
     private Map<String, DeclaredSetting> usable(Map<String, DeclaredSetting> settings, ClientLibrary library) {
         Map<String, DeclaredSetting> usable = new LinkedHashMap<>();
         settings.forEach((name, value) -> {

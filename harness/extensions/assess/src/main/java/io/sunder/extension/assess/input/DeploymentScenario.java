@@ -422,7 +422,10 @@ final class DeploymentScenario {
         return properties;
     }
 
-    /** Lowers a number of replicas of an internal topic to the available brokers. Without it, {@code what} starts. */
+    /**
+     * Lowers a number of replicas of an internal topic to the number of available brokers. If the user's own cluster
+     * has too few brokers as well, notes that {@code what}, a phrase that begins with "no", could start there.
+     */
     private void fit(Map<String, String> values, String name, int available, int id, String what) {
         String value = values.getOrDefault(
                 name, KafkaDefinitions.BROKER.defaultOf(name).orElseThrow());

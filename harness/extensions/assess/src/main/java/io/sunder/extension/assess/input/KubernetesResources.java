@@ -138,7 +138,7 @@ final class KubernetesResources {
             Optional<YamlValue> volume = Optional.ofNullable(volumes.get(YamlPath.text(mount, "name")));
             if (volume.filter(found -> hasAny(found, "configMap", "secret", "projected"))
                     .isEmpty()) {
-                // A mount without a volume is that of a volumeClaimTemplate. A volume without a type is an emptyDir.
+                // A mount without a volume refers to a volumeClaimTemplate. A volume without a type is an emptyDir.
                 ephemeral.put(
                         YamlPath.text(mount, "mountPath"),
                         volume.filter(found -> found.map().size() == 1 || hasAny(found, "emptyDir", "ephemeral"))

@@ -105,8 +105,8 @@ record SettingName(String prefix, String spelling, String setting) {
     }
 
     /**
-     * Returns whether the name decides a loss of the user's records in Kafka. Other programs have retries and
-     * replication factors too, so those need a prefix that speaks of Kafka.
+     * Returns whether the name is a setting of Kafka that affects whether the user's records can be lost. Other
+     * programs have retries and replication factors too, so these count only with a prefix that refers to Kafka.
      *
      * @param aboutKafka whether the text around the name speaks of Kafka
      */

@@ -66,7 +66,8 @@ public final class EpisodeBuilder {
         this.topic = topic;
         clientProperties = new HashMap<>(CLIENT_PROPERTIES);
         if (clientsCanRebootstrap) {
-            // A client that does trusts a deposed leader (kafka-rebootstrap), and every hunt would report that.
+            // Disables rebootstrapping. A client that rebootstraps can trust a deposed leader (the known bug
+            // kafka-rebootstrap), and every hunt would report that.
             clientProperties.put("metadata.recovery.strategy", "none");
         }
     }

@@ -40,7 +40,8 @@ final class SettingsFeatures {
             String property = draws.elementOf(period.properties());
             episode.nodeProperty(property, LONG_PERIOD.dividedBy(RetentionPeriod.unitOf(property)));
         }
-        // A coordinator would wait for the time of the last assignment. Kafka offers this for a clock that goes back.
+        // Disables the minimum interval between assignments. After its clock has gone back, a coordinator would
+        // otherwise wait until the clock reaches the time of the last assignment again.
         episode.nodeProperty("group.consumer.assignment.interval.ms", 0)
                 .nodeProperty("group.share.assignment.interval.ms", 0);
         episode.nodeProperty("log.retention.check.interval.ms", 200).nodeProperty("log.initial.task.delay.ms", 200);

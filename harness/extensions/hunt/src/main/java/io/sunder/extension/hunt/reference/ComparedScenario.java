@@ -37,8 +37,8 @@ final class ComparedScenario {
     final String work;
 
     /**
-     * Identifies the build under test in the cache, as an empty text if the build can change unnoticed. It is absent if
-     * the reference's runs can change too, so that nothing may be cached.
+     * The key of the build under test in the cache. It is an empty string if a change of the build cannot be detected.
+     * It is absent if the same is true of the reference, so that nothing may be cached.
      */
     final Optional<String> build;
 

@@ -34,7 +34,10 @@ final class OutageLead {
     final ComparedScenario scenario;
     private final long floorMs;
 
-    /** The number of runs with the limit so far. On real nodes, a seed need not repeat its outage. */
+    /**
+     * The number of runs so far that were given a {@code max-unavailable} to show the outage as a violation. Several
+     * may be needed, because on real nodes a seed need not repeat its outage.
+     */
     private int demonstrations;
 
     OutageLead(RunSummary result, ComparedScenario scenario, Limits limits) {

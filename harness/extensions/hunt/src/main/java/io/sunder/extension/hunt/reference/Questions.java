@@ -93,7 +93,8 @@ final class Questions {
     }
 
     /**
-     * Makes a question's cause a regression. If the same runs have proved another cause, it is reported as that one.
+     * Records the cause of a question as a regression. If the same runs have already proved another cause to be one,
+     * both are reported under that other cause.
      */
     private void addRegression(Question question) {
         Evidence evidence = evidence(question);
@@ -118,7 +119,8 @@ final class Questions {
                 .filter(question -> question.answer == ReferenceAnswer.REGRESSION)
                 .map(question -> question.key)
                 .collect(Collectors.toSet());
-        // What has come with a regression is probably its consequence, also in other results.
+        // A cause that has occurred in the same run as a regression is probably a consequence of it. It is therefore
+        // less urgent, also in other runs.
         Set<FindingCause> accompanying = all.stream()
                 .filter(question -> failed.contains(question.key))
                 .map(question -> question.cause)

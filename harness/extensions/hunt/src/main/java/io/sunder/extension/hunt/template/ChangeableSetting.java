@@ -40,7 +40,7 @@ public record ChangeableSetting(Owner owner, String name, String since, ConfigDe
     /** Kafka's defaults for "no limit" are close to the maximum of their type. */
     private static final long UNLIMITED = 2_000_000_000;
 
-    /** Replaces a limit that is switched off. In bytes or in milliseconds, it is more than an episode needs. */
+    /** The value that stands in for "no limit". As bytes or as milliseconds, it is more than an episode needs. */
     private static final long WIDE_LIMIT = 1_000_000;
 
     private static final String UNSAFE_PAIRS = "Some episodes cannot have it, so only a feature sets it.";

@@ -71,7 +71,10 @@ final class OutageTemplates {
         return d.happens(0.5) ? withPassingFault(outage, d) : outage;
     }
 
-    /** The brokers must follow the other voters, even if they still reach the old leader. A failure shows that. */
+    /**
+     * Cuts a controller off, and also kills or isolates a broker. The cluster recovers from that second fault only if
+     * the brokers follow the other voters, even while they can still reach the old leader.
+     */
     private static FaultChain controllerCutOff(EpisodeDraw d) {
         FaultChain outage = FaultChain.of(cutOff(d, d.controller, false, d.oneOf(LinkGroup.QUORUM, LinkGroup.NODES)))
                 .lasting(100)
@@ -82,7 +85,7 @@ final class OutageTemplates {
                 .untilRecovered();
     }
 
-    /** Blocks at least all that a node sends. A cut closes both directions. */
+    /** Isolates a node, either in both directions or only for what it sends. A cut always closes both directions. */
     private static Fault cutOff(EpisodeDraw d, Selector node, boolean clients, LinkGroup links) {
         LinkEffect effect = d.oneOf(new Cut(), new Stall(), new Blackhole());
         Flow flow = effect.forwardsNothing() && d.happens(0.3) ? Flow.OUT : Flow.BOTH;
