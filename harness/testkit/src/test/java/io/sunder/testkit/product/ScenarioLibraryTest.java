@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.sunder.extension.kafka.admin.CleanFault;
+import io.sunder.harness.scenario.ReproducedBug;
 import io.sunder.harness.scenario.Scenario;
 import io.sunder.harness.scenario.ScenarioFile;
 import io.sunder.harness.scenario.ScenarioLibrary;
@@ -50,8 +51,13 @@ class ScenarioLibraryTest {
             TopicGuarantees guarantees = TopicGuarantees.of(topic.replicationFactor(), topic.config());
             boolean removes = guarantees.cleanupPolicy() == CleanupPolicy.COMPACT
                     || guarantees.retention().isPresent();
-            // In a scenario without faults, the expected violation is the witness.
-            if (removes && !scenario.faults().isEmpty()) {
+            // The expected violation is the witness, unless the scenario's faults must also show that a release is
+            // fixed.
+            boolean onlyFails = ReproducedBug.of(
+                            name, ScenarioLibrary.text(name).orElseThrow())
+                    .filter(bug -> bug.unaffected().isEmpty())
+                    .isPresent();
+            if (removes && !scenario.faults().isEmpty() && !onlyFails) {
                 assertTrue(
                         scenario.faults().stream()
                                 .anyMatch(spec -> !spec.optional()
