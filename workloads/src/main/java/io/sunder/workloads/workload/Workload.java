@@ -84,7 +84,7 @@ public abstract class Workload {
     public static final Setting<String> CLIENT = Setting.text(
             "client",
             "java",
-            "`java` (built in; the default), [`java:VERSION` or `java:target`](scenarios.md#the-java-client), or the command of a [client program](../more/client-libraries.md)");
+            "`java` (built in; the default), [`java:VERSION` or `java:target`](#the-java-client), or the command of a [client program](../more/client-libraries.md#client-program-protocol)");
 
     private static final List<Setting<?>> COMMON = List.of(
             CLIENT,

@@ -36,7 +36,8 @@ class TargetFileIT {
     }
 
     /**
-     * After a kill, kfake picks new leaders without a new epoch and loses sequence numbers; see docs/more/other-brokers.md.
+     * After a kill, kfake picks new leaders without a new epoch and loses sequence numbers; see
+     * docs/more/other-brokers.md.
      */
     @Test
     @Tag("clients")

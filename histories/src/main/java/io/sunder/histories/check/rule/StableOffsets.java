@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
  * coordinator takes {@code transaction.timeout.ms} or longer. A transaction is known to be closed only once an offset
  * beyond its first record was read or was below an end offset.
  *
- * <p>See {@code docs/contributing/contract/end-offsets.md#an-open-transaction-holds-the-end-offset-back} for a timeline.
+ * <p>See {@code docs/contributing/contract/end-offsets.md#an-open-transaction-holds-the-end-offset-back} for a
+ * timeline.
  */
 final class StableOffsets {
 
