@@ -22,7 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - id: list
-        run: .ci/nightly --list | jq -R -n -r '"names=\([inputs | split(" ")[0]])"' >>"$GITHUB_OUTPUT"
+        run: .ci/nightly --list | jq -R -n -r '"names=\([inputs | split(" ")[0] | select(. != "")])"' >>"$GITHUB_OUTPUT"
       - id: share # chosen once, so that a job that is run again has the same share
         env:
           SHARE: ${{ inputs.share }}
@@ -46,7 +46,7 @@ jobs:
       - uses: ./.github/actions/tier
         with:
           command: .ci/nightly ${{ needs.parts.outputs.share }} ${{ matrix.part }}
-      - name: Extract the new row
+      - name: Extract the new rows
         env:
           PART: ${{ matrix.part }}
         # This fails if the pass was not recorded.
