@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -42,6 +44,19 @@ class TestTiersTest {
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate");
 
+    /**
+     * The short simulated test of each extension, which runs on every change. It is in another module if the extension
+     * cannot depend on the simulation.
+     */
+    private static final Map<String, String> SIMULATED_TESTS = Map.of(
+            "applications", "SimulatedLedgerIT.aFaultFreeRunOnASecondClusterShowsALoss",
+            "assess", "AssessmentIT.aLossFailsTheAssessmentInAllItsSummaries",
+            "hunt", "SimulatedHuntIT.theShrunkScenarioIsSmallerAndStillShowsTheFinding",
+            "kafka-faults", "LibraryScenariosIT.shuffledLeadersLoseNothing",
+            "known-bugs", "LibraryScenariosIT.aPowerFailureShowsAKnownBugOfKafka",
+            "simulation", "ExactReplayIT.eachSeedGivesTheSameTraceAndHistoryInAnotherJvm");
+
+    private final Map<String, List<String>> tagsByTest = new HashMap<>();
     private final Set<String> unitTestTags = new TreeSet<>();
     private final Set<String> integrationTestTags = new TreeSet<>();
     private final Set<String> tagsOfAllModules = new TreeSet<>();
@@ -77,6 +92,23 @@ class TestTiersTest {
                 .forEach(named -> assertThat(sources)
                         .map(file -> file.getFileName().toString())
                         .contains(named.group(1) + ".java"));
+    }
+
+    @Test
+    void eachExtensionHasASimulatedTestInTheSecondTier() throws IOException {
+        try (Stream<Path> files = Files.list(ROOT.resolve("harness/extensions"))) {
+            assertThat(files.filter(module -> Files.exists(module.resolve("pom.xml"))))
+                    .map(module -> module.getFileName().toString())
+                    .containsExactlyInAnyOrderElementsOf(SIMULATED_TESTS.keySet());
+        }
+
+        problems(testSources(ROOT).stream()
+                .filter(file -> file.toString().endsWith("IT.java"))
+                .toList());
+
+        SIMULATED_TESTS.forEach((extension, test) -> assertThat(tagsByTest.get(test))
+                .as("the tags of %s, for %s", test, extension)
+                .containsExactly("ci"));
     }
 
     /** Returns the tests of a module and of those that its POM lists. */
@@ -173,6 +205,7 @@ class TestTiersTest {
         }
         for (TestCase test : tests) {
             usedTags.addAll(test.tags());
+            tagsByTest.put(test.name(), test.tags());
             if (test.tags().isEmpty() && integration) {
                 problems.add(test.name() + " has no tier; tag it with one of " + integrationTestTags);
             } else if (test.tags().size() > 1) {

@@ -48,7 +48,6 @@ import tools.jackson.databind.node.ObjectNode;
  * Runs library scenarios whose effect depends on timing. They run in simulation, so a slow machine cannot change a
  * result, and they share one warm worker.
  */
-@Tag("integration")
 class LibraryScenariosIT {
     private static final int LIGHT_RATE = 50;
 
@@ -61,6 +60,7 @@ class LibraryScenariosIT {
     }
 
     /** The same loss is allowed by the run's own contract, and a violation under a stricter one. */
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "acks-1-leader-lost, LEGAL_LOSS, acks, \"all\", LOST_WRITE",
@@ -76,6 +76,7 @@ class LibraryScenariosIT {
         assertThat(stricter.count(violation, AnomalyClass.VIOLATION)).isPositive();
     }
 
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "alter-partition-held, kafka, shrink-held, 1 AlterPartition request delayed 10.0 s",
@@ -92,6 +93,7 @@ class LibraryScenariosIT {
         assertThat(verdict.count(AnomalyKind.DUPLICATE)).isZero();
     }
 
+    @Tag("integration")
     @Test
     void aLostResponseMakesDuplicatesThatAProducerWithoutIdempotenceMayMake() throws InterruptedException {
         Verdict verdict = simulateValid("produce-response-lost-without-idempotence", "target-broker", LIGHT_RATE)
@@ -101,6 +103,7 @@ class LibraryScenariosIT {
         assertThat(verdict.count(AnomalyKind.DUPLICATE, AnomalyClass.ALLOWED)).isPositive();
     }
 
+    @Tag("integration")
     @Test
     void transactionsSurviveCoordinatorKills() throws InterruptedException {
         Verdict verdict =
@@ -109,6 +112,7 @@ class LibraryScenariosIT {
         assertThat(json(verdict).at("/operations/txn/ok").asLong()).isGreaterThan(50);
     }
 
+    @Tag("integration")
     @Test
     void administrativeFaultsTakeEffectAndAForcedUncleanElectionMayLoseRecords() throws InterruptedException {
         Verdict verdict = simulateValid(library("admin-faults")).verdict();
@@ -125,6 +129,7 @@ class LibraryScenariosIT {
                 .isPositive();
     }
 
+    @Tag("integration")
     @Test
     void networkPartitionsOfEveryShapeTakeEffectAndLoseNothing() throws InterruptedException {
         Verdict verdict =
@@ -135,6 +140,7 @@ class LibraryScenariosIT {
                         "bridged", "clients-delayed", "halved", "heartbeats", "inbound-cut", "outbound-cut", "ring");
     }
 
+    @Tag("ci")
     @Test
     void shuffledLeadersLoseNothing() throws InterruptedException {
         Verdict verdict =
@@ -143,12 +149,14 @@ class LibraryScenariosIT {
         assertThat(witnesses(verdict).get("shuffled")).matches("the controller held \\d+ elections");
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"power-loss", "disk-error", "slow-disk", "preemption", "stalled-threads"})
     void faultsThatOnlyASimulationCanInjectTakeEffectAndLoseNothing(String scenario) throws InterruptedException {
         simulateValid(scenario, "kafka", LIGHT_RATE);
     }
 
+    @Tag("ci")
     @Test
     void aPowerFailureShowsAKnownBugOfKafka() throws InterruptedException {
         String name = "kafka-observer-crash-loop";
@@ -165,6 +173,7 @@ class LibraryScenariosIT {
     }
 
     /** This release keeps a static meter for each partition in which a produce request has expired. */
+    @Tag("integration")
     @Test
     void anExpiredRequestLeavesNoStateForTheNextSimulation() throws InterruptedException {
         Scenario scenario = ScenarioFile.parse("expiry", """
@@ -184,6 +193,7 @@ class LibraryScenariosIT {
         assertThat(ReplayComparison.of(first, second).differences()).isEmpty();
     }
 
+    @Tag("integration")
     @Test
     void theMissedEpochIsInvalidAtItsFaultyStepEvenIfNoRecordIsLost() throws InterruptedException {
         String text = ScenarioLibrary.text("kafka-missed-epoch").orElseThrow();

@@ -51,7 +51,7 @@ class ExampleApplicationsIT {
         assertValid(run(built("streams").resolve("correct.yaml"), seed, Map.of()));
     }
 
-    @Tag("ci")
+    @Tag("applications")
     @ParameterizedTest
     @MethodSource("seeds")
     void streamsWithAtLeastOnceDuplicatesResults(int seed) throws IOException, InterruptedException {

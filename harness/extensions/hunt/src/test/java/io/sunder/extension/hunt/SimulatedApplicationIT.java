@@ -61,17 +61,6 @@ class SimulatedApplicationIT {
     }
 
     @Test
-    void aFaultFreeRunOnASecondClusterShowsALoss() throws IOException, InterruptedException {
-        Ended ended = LedgerScenario.simulate(folder, "early-commit", """
-              expected: fault-free-run
-            faults:
-              - {when: {event: {is: response, api: OffsetCommit, receiver: instance(1)}}, kill: event(receiver), restart-after: 1s}""");
-
-        assertThat(ended.output()).contains("again, without faults", "1 result is missing", "exact");
-        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.INVALID);
-    }
-
-    @Test
     void aHuntFindsALateCommitThatShrinksToOneFault() throws IOException, InterruptedException {
         LedgerScenario.simulate(folder, "late-commit", "");
 
