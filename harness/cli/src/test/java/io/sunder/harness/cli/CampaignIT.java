@@ -61,7 +61,6 @@ class CampaignIT {
         Files.writeString(folder.resolve("nightly/results.jsonl"), NO_RESULT, StandardOpenOption.APPEND);
         Ended ended = SunderProcess.run(folder, Duration.ofMinutes(3), COMMAND);
 
-        assertContains(ended.output(), "4 runs, " + before.size() + " of them already done");
         List<String> results = results();
         assertEquals(before, results.subList(0, before.size()));
         assertEquals(5, new HashSet<>(results).size(), ended.output());

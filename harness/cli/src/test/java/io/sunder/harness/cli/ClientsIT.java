@@ -17,6 +17,7 @@ import io.sunder.harness.scenario.ScenarioLibrary;
 import io.sunder.harness.scenario.ScenarioWriter;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.ClientSuspicion;
+import io.sunder.histories.verdict.UnknownReason;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.histories.verdict.Verdict.Outcome;
 import io.sunder.workloads.adapter.AdapterCheck;
@@ -201,7 +202,7 @@ public class ClientsIT {
                 "sed -u 6q | " + command("franz-go") + "; exit 9",
                 true);
         assertEquals(Outcome.UNKNOWN, verdict.outcome(), verdict.toPrettyJson());
-        assertThat(verdict.unknownMessages()).anyMatch(reason -> reason.contains("the program exited with code 9"));
+        assertThat(verdict.unknown()).map(UnknownReason::kind).contains(UnknownReason.Kind.CLIENT_FAILED);
         assertThat(folder.resolve("dies/latest/clients").toFile().list()).hasSizeGreaterThan(4);
     }
 

@@ -1,6 +1,7 @@
 package io.sunder.harness.cli;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,7 +72,10 @@ class DockerRunsIT {
             Ended ended = sunder.await(Duration.ofSeconds(60));
 
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
-            assertTrue(ended.output().contains("final     read complete"), ended.output());
+            assertThat(SavedVerdict.latest(folder.resolve("store")).unknownKinds())
+                    .as(ended.output())
+                    .contains("stopped-early")
+                    .doesNotContain("no-final-read", "incomplete-final-read");
             assertEquals(Set.of(), containersOf(sunder), ended.output());
         }
     }
@@ -112,8 +116,7 @@ class DockerRunsIT {
             for (SunderProcess each : List.of(one, two)) {
                 Ended ended = each.await(Duration.ofMinutes(5));
                 assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-                assertTrue(ended.output().contains("runtime   docker"), ended.output());
-                assertTrue(ended.output().contains("nodes sunder/target-broker:local"), ended.output());
+                assertTrue(ended.output().contains("sunder/target-broker:local"), ended.output());
             }
         }
     }

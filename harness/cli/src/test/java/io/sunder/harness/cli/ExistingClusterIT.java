@@ -166,9 +166,10 @@ class ExistingClusterIT {
                 """.formatted(kafka.pid()));
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertThat(ended.output())
-                .contains("broker-1 (id 7), existing; 0 links", "succeeded after it: id 7", "cannot show an effect")
-                .containsPattern("replica-read +[1-9]");
+        assertThat(ended.output()).contains("broker-1 (id 7), existing; 0 links", "succeeded after it: id 7");
+        SavedVerdict verdict = SavedVerdict.latest(folder.resolve("store"));
+        assertThat(verdict.witnessedFaults()).containsOnly("f1");
+        assertThat(verdict.succeeded("replica-read")).isPositive();
         assertThat(folder.resolve("injected")).doesNotExist();
         await().untilAsserted(() ->
                 assertEquals(Set.of("precious"), owner.listTopics().names().get()));
@@ -189,7 +190,8 @@ class ExistingClusterIT {
                 """);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertThat(ended.output()).contains("witness f1", "witness f2");
+        assertThat(SavedVerdict.latest(folder.resolve("store")).witnessedFaults())
+                .containsOnly("f1", "f2");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.sunder.harness.cli;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,13 +56,11 @@ class InterruptedRunIT {
             Ended ended = sunder.await(Duration.ofSeconds(15));
 
             assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive), "left behind: " + nodes);
-            assertTrue(ended.output().contains("end     swallowed"), ended.output());
-            assertTrue(ended.output().contains("end     dead"), ended.output());
-            assertTrue(ended.output().contains("final     read"), ended.output());
-            assertTrue(
-                    ended.output().replaceAll("\\s+", " ").contains(" s of 300 s"),
-                    "the run was not reported as stopped early: " + ended.output());
             assertEquals(ExitCode.UNKNOWN, ended.exitCode(), ended.output());
+            SavedVerdict verdict = SavedVerdict.latest(folder.resolve("store"));
+            assertThat(verdict.endedFaults()).as(ended.output()).containsOnly("swallowed", "dead");
+            assertThat(verdict.unknownKinds()).contains("stopped-early");
+            assertTrue(ended.output().contains("final     read"), ended.output());
         }
     }
 

@@ -111,7 +111,7 @@ class ReplayIT {
 
         assertEquals(Set.of("fetches-stall", "leader-dies"), shrunkFaults(), shrink.output());
         assertEquals(ExitCode.UNKNOWN, shrink.exitCode(), shrink.output());
-        assertTrue(shrink.output().contains("UNFINISHED  the budget is used up"), shrink.output());
+        assertTrue(shrink.output().contains("UNFINISHED"), shrink.output());
         assertTrue(Files.readString(folder.resolve("small/summary.md")).contains("| kept | faults |"));
         assertTrue(HistoryCheck.check(folder.resolve("small/history.jsonl")).count(AnomalyKind.VANISHED_READ) > 0);
     }

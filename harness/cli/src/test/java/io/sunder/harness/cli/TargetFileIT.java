@@ -55,19 +55,19 @@ class TargetFileIT {
                 "--store=quick")) {
             Ended planted = run("s.yaml --target=kfake --property=lose=true");
             assertEquals(ExitCode.INVALID, planted.exitCode(), planted.output());
-            assertThat(planted.output()).containsPattern("lost-write +\\d+ +violation");
+            assertThat(SavedVerdict.latest(folder.resolve("store")).violations())
+                    .containsKey("lost-write");
 
             String output = control.await(Duration.ofMinutes(5)).output();
-            assertThat(output)
-                    .contains(
-                            "broker-1 (id 0) broker-2 (id 1) broker-3 (id 2)",
-                            "bytes dropped",
-                            "bytes held",
-                            "broker-3 was killed",
-                            "its process was suspended",
-                            "read complete")
-                    .doesNotContain("no witness")
-                    .doesNotContainPattern(" (?!epoch-fork|duplicate)\\S+ +[\\d,]+ +violation");
+            assertThat(output).contains("broker-1 (id 0) broker-2 (id 1) broker-3 (id 2)");
+            SavedVerdict verdict = SavedVerdict.latest(folder.resolve("quick"));
+            assertThat(verdict.witnessedFaults())
+                    .as(output)
+                    .hasSizeGreaterThanOrEqualTo(4)
+                    .contains("then-killed", "leader-paused");
+            assertThat(verdict.unknownKinds())
+                    .doesNotContain("fault-without-effect", "no-final-read", "incomplete-final-read");
+            assertThat(verdict.violations().keySet()).isSubsetOf("epoch-fork", "duplicate");
         }
     }
 
@@ -118,6 +118,8 @@ class TargetFileIT {
         Ended ended = run("s.yaml --target=" + folder.relativize(EXAMPLE) + " --runtime=" + runtime);
 
         assertEquals(ExitCode.VALID, ended.exitCode(), ended.output());
-        assertThat(ended.output()).contains("broker-1 (id 0)", "12 links", "verified to use them", "witness f2");
+        assertThat(ended.output()).contains("broker-1 (id 0)", "12 links", "verified to use them");
+        assertThat(SavedVerdict.latest(folder.resolve("store")).witnessedFaults())
+                .contains("f2");
     }
 }

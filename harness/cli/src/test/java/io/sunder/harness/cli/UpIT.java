@@ -47,8 +47,10 @@ class UpIT {
                 "-p",
                 "no:cacheprovider",
                 example.toString());
-        assertThat(up.output()).contains("1 passed", "witness leader-dies", "800 events of yours");
+        assertThat(up.output()).contains("1 passed", "800 events of yours");
         assertEquals(0, up.exitCode(), up.output());
+        assertThat(SavedVerdict.latest(folder.resolve("store")).witnessedFaults())
+                .contains("leader-dies");
     }
 
     @Test

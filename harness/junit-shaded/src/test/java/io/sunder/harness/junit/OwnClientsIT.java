@@ -97,8 +97,11 @@ class OwnClientsIT {
             send(careless, "metrics");
         }
 
-        assertThatThrownBy(() -> assertThat(run.history()).isValid())
-                .hasMessageContaining("not checked: 1 record in metrics: sent with acks=0");
+        assertThatThrownBy(() -> assertThat(run.history()).isValid()).isInstanceOf(AssertionError.class);
+        assertEquals(
+                Map.of(Reason.ACKS_0, Map.of("metrics", 1L)),
+                run.history().verdict().clients().orElseThrow().unchecked().stream()
+                        .collect(Collectors.toMap(Unchecked::reason, Unchecked::records)));
         assertThat(run.history()).isUnknown();
     }
 

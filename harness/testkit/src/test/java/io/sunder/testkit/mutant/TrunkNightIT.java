@@ -2,8 +2,10 @@ package io.sunder.testkit.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
+import io.sunder.harness.decision.ReferenceAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +66,11 @@ class TrunkNightIT {
                 compare(trunk, "run", "scenario.yaml", "--seeds=1", "--property=sunder.defect=" + mutant.name());
 
         assertThat(outcome()).as(output).isEqualTo("failed");
-        assertThat(output).contains("shows a regression: premature-commit", "6 of 6 on your build");
+        assertThat(new ResultFile(directory.resolve("night")).latest())
+                .as(output)
+                .flatMap(run -> run.findings().attributions())
+                .anyMatch(found -> found.kind() == ReferenceAnswer.REGRESSION
+                        && found.cause().startsWith("premature-commit"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sunder.harness.cli.Browser;
 import io.sunder.harness.cli.SunderProcess;
+import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class AccessibilityIT {
                 "--runtime=simulation",
                 "--seeds=1",
                 "--keep-all");
-        assertThat(ended.output()).contains("FAILED");
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.INVALID);
         store = folder.resolve("store");
     }
 

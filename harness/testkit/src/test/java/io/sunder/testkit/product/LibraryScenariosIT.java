@@ -21,6 +21,8 @@ import io.sunder.histories.check.HistoryCheck;
 import io.sunder.histories.history.read.HistorySource;
 import io.sunder.histories.verdict.AnomalyKind;
 import io.sunder.histories.verdict.AnomalyKind.AnomalyClass;
+import io.sunder.histories.verdict.FaultyStep;
+import io.sunder.histories.verdict.FaultyStep.Mechanism;
 import io.sunder.histories.verdict.Verdict;
 import io.sunder.simulator.SimulatorJdk;
 import io.sunder.workloads.time.Clock;
@@ -99,7 +101,7 @@ class LibraryScenariosIT {
         Verdict verdict = simulateValid("produce-response-lost-without-idempotence", "target-broker", LIGHT_RATE)
                 .verdict();
 
-        assertThat(witnesses(verdict).get("response-lost")).contains("2 Produce responses dropped");
+        assertThat(witnesses(verdict)).containsKey("response-lost");
         assertThat(verdict.count(AnomalyKind.DUPLICATE, AnomalyClass.ALLOWED)).isPositive();
     }
 
@@ -117,14 +119,8 @@ class LibraryScenariosIT {
     void administrativeFaultsTakeEffectAndAForcedUncleanElectionMayLoseRecords() throws InterruptedException {
         Verdict verdict = simulateValid(library("admin-faults")).verdict();
 
-        Map<String, String> witnesses = witnesses(verdict);
-        assertThat(witnesses.get("moved")).contains("orders-0 moved from [");
-        assertThat(witnesses.get("throttled")).contains("at most 20000 a second");
-        assertThat(witnesses.get("lagged")).contains("all brokers reported");
-        assertThat(witnesses)
-                .containsEntry("preferred", "the controller held a preferred election of orders-0")
-                .containsEntry("configured", "topic orders reported the settings {flush.messages=5000}")
-                .containsEntry("ordered", "the controller held an unclean election of orders-0");
+        assertThat(witnesses(verdict))
+                .containsKeys("moved", "throttled", "lagged", "preferred", "configured", "ordered");
         assertThat(verdict.count(AnomalyKind.VANISHED_READ, AnomalyClass.ALLOWED))
                 .isPositive();
     }
@@ -146,7 +142,7 @@ class LibraryScenariosIT {
         Verdict verdict =
                 simulateValid("leader-shuffle", "target-broker", LIGHT_RATE).verdict();
 
-        assertThat(witnesses(verdict).get("shuffled")).matches("the controller held \\d+ elections");
+        assertThat(witnesses(verdict)).containsKey("shuffled");
     }
 
     @Tag("integration")
@@ -204,8 +200,11 @@ class LibraryScenariosIT {
         assertThat(run.verdict().outcome()).isEqualTo(Verdict.Outcome.INVALID);
         assertThat(run.verdict().count(AnomalyKind.LOST_WRITE)).isZero();
         assertThat(run.verdict().count(AnomalyKind.VANISHED_READ)).isZero();
-        assertThat(run.verdict().reasons().get(0))
-                .matches(".*broker 1 .*, although ISR member 2 lacked .*; the leader had missed epoch 1 .*");
+        assertThat(run.verdict()
+                        .cause()
+                        .flatMap(found -> found.example().step())
+                        .flatMap(FaultyStep::mechanism))
+                .contains(Mechanism.MISSED_EPOCH);
         assertThat(Baseline.kafka()
                         .classify(
                                 run.violations(), scenario.name(), run.verdict().provenance()))

@@ -9,6 +9,7 @@ import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
 import io.sunder.harness.cluster.CommandOutput;
+import io.sunder.harness.report.ReplayComparison;
 import io.sunder.harness.run.directory.RunDirectory;
 import io.sunder.harness.run.trust.Seal;
 import io.sunder.harness.runtime.container.DockerDaemon;
@@ -114,7 +115,9 @@ class ContainerWorkerIT {
 
         Ended replay = SunderProcess.run(folder, LIMIT, "replay", "latest");
 
-        assertThat(replay.output()).contains("exact: the same trace hash").doesNotContain("in a container");
+        assertThat(replay.output()).doesNotContain("in a container");
+        assertThat(ReplayComparison.of(original.path(), latest().path()).differences())
+                .isEmpty();
         assertThat(latest().history()).isNotEqualTo(original.history()).hasSameBinaryContentAs(original.history());
     }
 

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.ClientsIT;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.report.CrashPointSummary;
+import io.sunder.harness.report.ReplayComparison;
 import io.sunder.simulator.SimulatorJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,18 +49,33 @@ class CrashPointsIT {
                 .toArray(String[]::new));
     }
 
+    /** Returns the result of each crash of the latest sweep. */
+    private List<RunSummary> crashes() {
+        return new ResultFile(folder.resolve("store/latest").resolve(CrashPointSummary.DIRECTORY)).latest();
+    }
+
+    private void assertACrashCauses(String anomaly, Ended ended) {
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.INVALID);
+        assertThat(crashes())
+                .as(ended.output())
+                .anyMatch(crash -> crash.violations().containsKey(anomaly));
+    }
+
     @Test
     void aCorrectApplicationHasNoWindowAndReplaysExactly() throws IOException, InterruptedException {
         Ended ended = sweep("idempotent");
 
-        assertThat(ended.output())
-                .containsPattern("PASSED +no unsafe window at \\d+ of \\d+ points")
-                .contains("before a write to ledgerList (LedgerApplication.java:");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
+        assertThat(crashes()).map(RunSummary::status).containsOnly(RunSummary.Status.VALID);
+        assertThat(ended.output()).contains("ledgerList (LedgerApplication.java:");
         assertThat(folder.resolve("store/latest/crash-points/junit.xml"))
                 .content()
                 .contains("failures=\"0\" errors=\"0\"", "ledger: a crash after OffsetCommit");
-        assertThat(sunder("replay", "latest").output()).contains("exact: the same trace hash");
+        Path original = folder.resolve("store/latest").toRealPath();
+        Ended replayed = sunder("replay", "latest");
+        Path replay = folder.resolve("store/latest").toRealPath();
+        assertThat(replay).as(replayed.output()).isNotEqualTo(original);
+        assertThat(ReplayComparison.of(original, replay).differences()).isEmpty();
     }
 
     @ParameterizedTest
@@ -92,15 +112,20 @@ class CrashPointsIT {
 
     @Test
     void aCommitInsideABatchIsFoundWithoutAHint() throws IOException, InterruptedException {
-        assertThat(sweep("commit-each").output())
-                .contains("loses results.", "while the application works off a backlog")
+        Ended ended = sweep("commit-each");
+
+        assertACrashCauses("lost-result", ended);
+        assertThat(ended.output())
+                .contains("while the application works off a backlog")
                 .doesNotContain("diverged");
     }
 
     @Test
     void aWorkerThatLagsBehindARareAutomaticCommitIsFoundWithoutAHint() throws IOException, InterruptedException {
-        assertThat(sweep("worker").output())
-                .contains("rarely commits offsets", "loses results.", "while its sends are slow");
+        Ended ended = sweep("worker");
+
+        assertACrashCauses("lost-result", ended);
+        assertThat(ended.output()).contains("rarely commits offsets", "while its sends are slow");
     }
 
     @Test
@@ -113,8 +138,10 @@ class CrashPointsIT {
                         .replaceFirst("results: .*", "outputs: [{topic: first}, {topic: second}]")
                         .replace("exactly-once", "at-least-once"));
 
-        assertThat(sunder("crash-points", "--trust", LedgerScenario.FILE).output())
-                .contains("loses results.", "while its sends are slow", "first: ");
+        Ended ended = sunder("crash-points", "--trust", LedgerScenario.FILE);
+
+        assertACrashCauses("lost-result", ended);
+        assertThat(ended.output()).contains("while its sends are slow", "first: ");
     }
 
     @Test
@@ -165,8 +192,8 @@ class CrashPointsIT {
 
         Ended ended = sunder("crash-points", "store/latest");
 
-        assertThat(ended.output()).contains("the run diverged before the crash");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.UNKNOWN);
+        assertThat(crashes()).map(RunSummary::status).containsOnly(RunSummary.Status.UNKNOWN);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.sunder.extension.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.ZstdInputStream;
+import io.sunder.harness.cli.SavedVerdict;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
@@ -30,7 +31,7 @@ class SecurityIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tls: all, sasl: scram-sha-512 | not checked
+            tls: all, sasl: scram-sha-512 | not-checked
             tls: clients, sasl: plain     | held
             sasl: scram-sha-256           | held
             """)
@@ -43,7 +44,9 @@ class SecurityIT {
                 faults: [{when: {acked: 50}, kill: leader(orders-0), restart-after: 1s}]
                 """.formatted(security), "run", "s.yaml", "--verbose");
 
-        assertThat(output).containsPattern("durability +held").containsPattern("replication +" + replication);
+        SavedVerdict verdict = SavedVerdict.latest(folder.resolve("store"));
+        assertThat(verdict.status("durability")).as(output).isEqualTo("held");
+        assertThat(verdict.status("replication")).as(output).isEqualTo(replication);
     }
 
     @Test

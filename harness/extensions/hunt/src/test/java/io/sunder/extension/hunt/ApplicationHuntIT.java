@@ -3,6 +3,7 @@ package io.sunder.extension.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sunder.extension.application.CopyApplication;
+import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
@@ -50,7 +51,9 @@ class ApplicationHuntIT {
                 "--folder=night");
 
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.INVALID);
-        assertThat(ended.output()).contains("found      duplicate-result");
+        assertThat(new ResultFile(folder.resolve("night")).latest())
+                .as(ended.output())
+                .anyMatch(episode -> episode.violations().containsKey("duplicate-result"));
         assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.sunder.harness.campaign.runs.ResultFile;
+import io.sunder.harness.campaign.runs.RunSummary;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
+import io.sunder.harness.decision.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,16 +27,18 @@ class HuntIT {
     void findsAPlantedDefectAndRemembersItWhenResumed() throws IOException, InterruptedException {
         Ended first = hunt("8m");
         assertEquals(ExitCode.INVALID, first.exitCode(), first.output());
-        assertThat(first.output()).contains("found      ").containsPattern("[1-9]\\d+ of \\d+ branches");
+        assertThat(first.output()).containsPattern("[1-9]\\d+ of \\d+ branches");
         assertThat(folder.resolve("night/summary.html")).content().contains("Z/report.html");
         assertThat(folder.resolve("night/coverage/io.sunder.broker.replica/LocalPartition.java.html"))
                 .exists();
-        assertThat(new ResultFile(folder.resolve("night")).latest())
+        List<RunSummary> episodes = new ResultFile(folder.resolve("night")).latest();
+        assertThat(episodes)
+                .anyMatch(result -> result.result() == Result.FAILED)
                 .allMatch(result -> result.key().seed() % 3 == 2);
 
         Ended again = hunt("0s");
         assertEquals(ExitCode.INVALID, again.exitCode(), again.output());
-        assertThat(again.output()).contains("see episode ").doesNotContain("found      ");
+        assertThat(new ResultFile(folder.resolve("night")).latest()).hasSameSizeAs(episodes);
 
         Ended merged = SunderProcess.run(folder, Duration.ofMinutes(2), "merge", "night", "--folder=all");
         assertEquals(ExitCode.INVALID, merged.exitCode(), merged.output());

@@ -18,6 +18,7 @@ import io.sunder.extension.application.LedgerApplication;
 import io.sunder.extension.application.LedgerScenario;
 import io.sunder.harness.campaign.runs.ResultFile;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.cli.SavedVerdict;
 import io.sunder.harness.cli.SunderProcess;
 import io.sunder.harness.cli.SunderProcess.Ended;
 import io.sunder.harness.cli.option.ExitCode;
@@ -55,9 +56,9 @@ class SimulatedApplicationIT {
               - {at: 200ms, preempt: {nodes: instance(1), percent: 50}, for: 1s}
               - {at: 1500ms, stall-threads: {nodes: instance(1), threads: main}, for: 1s}""");
 
-        assertThat(ended.output())
-                .contains("instance-1 was preempted", "instance-1 had work for 1 of its stalled threads: main");
         assertThat(ended.exitCode()).as(ended.output()).isEqualTo(ExitCode.VALID);
+        assertThat(SavedVerdict.latest(folder.resolve("store")).witnessedFaults())
+                .containsOnly("f1", "f2");
     }
 
     @Test
@@ -75,13 +76,14 @@ class SimulatedApplicationIT {
                 "--budget=4m",
                 "--with=preempt-instance",
                 "--folder=hunt");
-        assertThat(hunt.output()).contains("found      duplicate-result").doesNotContain("DIVERGED");
+        assertThat(hunt.output()).doesNotContain("DIVERGED");
 
         RunSummary found = new ResultFile(folder.resolve("hunt"))
                 .latest().stream()
                         .filter(result -> result.result() == Result.FAILED)
                         .findFirst()
                         .orElseThrow();
+        assertThat(found.violations()).as(hunt.output()).containsKey("duplicate-result");
         Ended shrunk = SunderProcess.run(folder, LIMIT, "shrink", found.runPath());
         assertThat(shrunk.output())
                 .containsPattern("(?s)original +\\d+ faults;.*\nshrunk +\\w+ [\\w.]+; .*exact: the same");
