@@ -201,7 +201,7 @@ class FaultAllowancesTest extends HistoryCases {
         String read = "header sends=false\n2: assign a\n2: read a 5=1 6=2 %s\n%s";
         return Stream.of(
                 historyCase("the history has no sends: no phantoms", "valid", read.formatted("7=3", "")),
-                historyCase("a gap is noted", "valid int-poll-skip/note*1", read.formatted("9=3", "")),
+                historyCase("a gap is undecided", "unknown int-poll-skip/undecided*1", read.formatted("9=3", "")),
                 historyCase(
                         "a gap in which another reader found a record is a skip",
                         "invalid int-poll-skip/violation*1",

@@ -143,7 +143,9 @@ class ReplicationGuaranteesTest extends HistoryCases {
     @TestFactory
     Stream<DynamicTest> aHistoryWithoutSends() {
         return Stream.of(historyCase(
-                "it has gaps, and no phantoms", "unknown int-poll-skip/note*1", "2: assign a\n2: read a 5=40 7=41"));
+                "it has gaps, and no phantoms",
+                "unknown int-poll-skip/undecided*1",
+                "2: assign a\n2: read a 5=40 7=41"));
     }
 
     @TestFactory

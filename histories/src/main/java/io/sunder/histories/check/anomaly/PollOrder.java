@@ -162,8 +162,8 @@ public final class PollOrder {
     }
 
     /**
-     * Notes a gap in a history without sends. Its offsets may be transaction markers, compacted records or lost
-     * records.
+     * Reports a gap in a history without sends as undecided. Its offsets may be transaction markers, compacted records
+     * or lost records.
      */
     private void unknownIn(int gap) {
         if (partition.index().replicas().logs().stream()
@@ -175,9 +175,9 @@ public final class PollOrder {
         }
         report.add(partition.anomaly(
                 skip(gap),
-                new Note(
-                        Optional.of(
-                                "the history has no sends, so this may be a transaction marker, a deleted record or a lost record")),
+                Ruling.undecided(
+                        "the history has no sends, so this may be a transaction marker, a deleted record or a lost"
+                                + " record; add the producer's log or a dump of a replica"),
                 gaps.from(gap) + 1,
                 Records.NONE,
                 () -> partition.describeGap(gap) + " of " + partition.name()
