@@ -175,6 +175,11 @@ public final class AssessmentReport {
         for (FailureRun row : rows) {
             Stream.of(
                             row.problem().filter(any -> row.result().status() != Status.VALID).stream(),
+                            Stream.of("not required to survive; --must-survive requires it")
+                                    .filter(any -> !isRequired(row)
+                                            && Harm.worstIn(row)
+                                                    .filter(Harm.SEVERE::contains)
+                                                    .isPresent()),
                             Stream.of("a lasting outage").filter(any -> row.hasLastingOutage()),
                             Stream.of(FSYNC).filter(any -> row.failure().has(Effect.POWER_LOSS) && Harm.LOSS.isIn(row)),
                             row.scenario().remarks().stream())
