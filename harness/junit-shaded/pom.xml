@@ -210,8 +210,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The tests see Sunder only in the shaded jar, as a user's do. -->
-          <classpathDependencyExcludes>io.sunder:*</classpathDependencyExcludes>
+          <!-- The tests see Sunder only in the shaded jar, as a user's do. Unconfigured, Logback would print every byte sent to Docker. -->
+          <classpathDependencyExcludes>io.sunder:*,ch.qos.logback:*</classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>
