@@ -62,6 +62,10 @@
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+    </dependency>
     <!-- A violation is reported with the known bug that it matches. -->
     <dependency>
       <groupId>io.sunder</groupId>
