@@ -91,7 +91,7 @@ public final class Triage {
         }
     }
 
-    /** Like {@link #takeTurn()}, but only compares. The job calls {@link #finish} after its own runs. */
+    /** Like {@link #takeTurn()}, but only compares. To shrink, the job calls {@link #finish} after its own runs. */
     public void takeTurnToCompare() throws InterruptedException {
         if (isOwner()) {
             takeSteps(true, Duration.ZERO, Duration.ZERO);

@@ -164,7 +164,11 @@ public final class Hunt implements AutoCloseable {
                 output);
         KeepPolicy keep = new KeepPolicy(false, Campaign.DEFAULT_RUNS_WITH_NODES, journal.latest());
         RunSource next = () -> {
-            triage.takeTurn();
+            if (settings.firstOnly()) {
+                triage.takeTurnToCompare();
+            } else {
+                triage.takeTurn();
+            }
             return budget.isExhausted() || source.isOver() ? Optional.empty() : Optional.of(source.next());
         };
         ParallelRunner.Conclusion save = (planned, result) -> source.originOfEnded(result)

@@ -256,6 +256,17 @@ class HuntTest {
     }
 
     @Test
+    void aHuntThatStopsAtItsFirstViolationDoesNotShrinkItWhenResumed() throws Exception {
+        hunt.firstOnly = true;
+        hunt.run(100, scenario -> scenario.seed() == 2 ? DUPLICATE : VALID);
+
+        hunt.run(100, scenario -> scenario.seed() == 9 ? DUPLICATE : VALID);
+
+        assertThat(hunt.episodes).hasSize(7);
+        assertThat(hunt.reruns).isEmpty();
+    }
+
+    @Test
     void aDirectoryInUseOrWithOtherSettingsIsRefused() throws Exception {
         hunt.run(1, scenario -> {
             assertThatThrownBy(hunt::open).isInstanceOf(UsageException.class);
