@@ -11,7 +11,12 @@ public enum Urgency {
     /** Nothing hints at a regression. The smaller share saves time for later findings. */
     PENDING(0.15),
     /** It is a recognized bug, whose rate is still being compared. A hunt meets a dozen of them. */
-    PRESUMED(0.05);
+    PRESUMED(0.05),
+    /**
+     * It is an outage, and the reference has had a longer one in another scenario. A third of a hunt's episodes have
+     * such an outage, because a failover waits for a timeout.
+     */
+    COMMON_OUTAGE(0.03);
 
     /** A run with this urgency starts only while all such runs have used less than this fraction of the time so far. */
     final double share;

@@ -8,8 +8,10 @@ import io.sunder.harness.campaign.baseline.Baseline;
 import io.sunder.harness.campaign.runs.ParallelRunner;
 import io.sunder.harness.campaign.runs.Results;
 import io.sunder.harness.campaign.runs.RunExecutor;
+import io.sunder.harness.campaign.runs.RunFindings;
 import io.sunder.harness.campaign.runs.RunKey;
 import io.sunder.harness.campaign.runs.RunSummary;
+import io.sunder.harness.campaign.runs.RunSummary.Status;
 import io.sunder.harness.campaign.summary.CampaignReport;
 import io.sunder.harness.diagnosis.ViolationGroup;
 import io.sunder.harness.error.RunException;
@@ -97,6 +99,22 @@ final class FakeHunt {
             return Results.found(key.scenario(), key.seed(), groups)
                     .withRunPath(directory.path().toString());
         };
+    }
+
+    /** Ends without a violation, after an outage of this length. */
+    static Outcome outage(long ms) {
+        return (key, directory) -> new RunSummary(
+                key,
+                Status.VALID,
+                Status.VALID,
+                Map.of(),
+                new RunSummary.Liveness(ms, true, true, true, Optional.empty()),
+                "",
+                0,
+                directory.path().toString(),
+                List.of(),
+                Optional.empty(),
+                RunFindings.NONE);
     }
 
     /** Ends with one of the example histories. */

@@ -4,6 +4,7 @@ import static io.sunder.extension.hunt.FakeHunt.RELEASE;
 import static io.sunder.extension.hunt.FakeHunt.RUN_TIME;
 import static io.sunder.extension.hunt.FakeHunt.VALID;
 import static io.sunder.extension.hunt.FakeHunt.found;
+import static io.sunder.extension.hunt.FakeHunt.outage;
 import static io.sunder.harness.campaign.runs.Results.violation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a hunt on a build with bugs divides its time, and what it names. */
@@ -168,6 +170,32 @@ class HuntTriageTest {
         hunt.open().close();
         hunt.seed = 2;
         assertThatThrownBy(hunt::open).isInstanceOf(UsageException.class).hasMessageContaining("--seed");
+    }
+
+    @Test
+    void outagesThatAreCommonOnTheReferenceTakeLittleTime() throws Exception {
+        CampaignReport report = hunt.run(run -> outage(9_000));
+
+        assertThat(report.decision().result()).isEqualTo(Result.PASSED);
+        assertThat(hunt.reruns.size()).isBetween(RUNS / 50, RUNS / 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40000, 9000", "8000, 1000"})
+    void aLongerOutageIsARegressionAmongCommonOnes(long onBuildMs, long onReferenceMs) throws Exception {
+        // The second outage is shorter than the common ones, and so waits until no longer one is left.
+        long lastCommon = onBuildMs > 9_000 ? RUNS : 3;
+
+        CampaignReport report = hunt.run(run -> {
+            if (episodeOf(run) != 100) {
+                return outage(episodeOf(run) <= lastCommon ? 9_000 : 0);
+            } else if (run.limits().maxUnavailable().isPresent()) {
+                return found(violation(AnomalyKind.UNAVAILABLE, "orders-0"));
+            }
+            return outage(run.target().equals(RELEASE) ? onReferenceMs : onBuildMs);
+        });
+
+        assertThat(section(report, "regression")).singleElement().asString().startsWith("unavailable");
     }
 
     @Test

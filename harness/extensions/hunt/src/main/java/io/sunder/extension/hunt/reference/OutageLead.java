@@ -104,8 +104,17 @@ final class OutageLead {
         return lengths().isLikelyRegression() && (isProven() || !scenario.isExhausted());
     }
 
-    /** Returns how soon the lead needs another run, or empty if it is dropped or can get none. */
-    Optional<Urgency> urgency() {
+    /** Returns the longest outage that the reference has had in this scenario, or 0 before its first run. */
+    long longestOnReferenceMs() {
+        return lengths(scenario.ofReference).stream().reduce(0L, Math::max);
+    }
+
+    /**
+     * Returns how soon the lead needs another run, or empty if it is dropped or can get none.
+     *
+     * @param commonMs the longest outage that the reference has had in any scenario
+     */
+    Optional<Urgency> urgency(long commonMs) {
         int hits = hits().size();
         if (isProven()) {
             return Optional.of(Urgency.LIKELY).filter(any -> demonstrations < RUNS_PER_HIT * hits);
@@ -116,7 +125,11 @@ final class OutageLead {
         if (!(open || likely) || scenario.obstacle().isPresent() || !scenario.mayRun(likely)) {
             return Optional.empty();
         }
-        return Optional.of(likely ? Urgency.LIKELY : hits > 0 ? Urgency.AHEAD : Urgency.PENDING);
+        if (likely || hits > 0) {
+            return Optional.of(likely ? Urgency.LIKELY : Urgency.AHEAD);
+        }
+        boolean common = scenario.ofReference.isEmpty() && result.liveness().unavailableMs() <= commonMs;
+        return Optional.of(common ? Urgency.COMMON_OUTAGE : Urgency.PENDING);
     }
 
     /** Most leads end with the reference's first run. It gets more only once the build has repeated the outage. */

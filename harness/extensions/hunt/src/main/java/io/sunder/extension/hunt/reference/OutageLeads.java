@@ -91,7 +91,10 @@ final class OutageLeads {
 
     /** Returns the next run of each open lead, the longest outage first. */
     Stream<ComparisonRun> nextRuns() {
-        return openLeads().flatMap(lead -> lead.urgency().map(urgency -> new LeadOffer(lead, urgency)).stream());
+        long commonMs =
+                leads.values().stream().map(OutageLead::longestOnReferenceMs).reduce(0L, Math::max);
+        return openLeads()
+                .flatMap(lead -> lead.urgency(commonMs).map(urgency -> new LeadOffer(lead, urgency)).stream());
     }
 
     /** Returns the keys of the leads that were found in the journal, rather than in the cache of an earlier job. */
